@@ -1,6 +1,7 @@
 //! The state of the editor, for scripts and for JavaScript: the text, its errors, its executable lines, and its drafts.
 
 use super::drafts::{Ancestors, Draft, Drafts, Owner};
+use super::editing::codemirror;
 use super::editing::files::with_line_feeds;
 use super::lab::{Lab, Standing};
 use super::site_files;
@@ -20,7 +21,7 @@ pub(crate) const FIELD: &str = "script-editor";
 pub(crate) const FILE: &str = "script-file";
 /// The script runs after a pause in typing of this length, in milliseconds.
 const PAUSE: f64 = 150.0;
-/// The same for JavaScript. Only running it shows a mistake, so half a word would stop all nodes.
+/// The same for JavaScript. Half a name parses, and would stop all nodes.
 const JAVASCRIPT_PAUSE: f64 = 500.0;
 
 /// The contents of the editor.
@@ -207,6 +208,7 @@ impl EditorState {
     fn read(&mut self) {
         self.refused = None;
         if self.is_javascript {
+            self.mistakes = Vec::from_iter(codemirror::syntax_error(&self.text));
             return;
         }
         self.warnings = if self.text.len() > 2 * LONGEST { Vec::new() } else { warnings(&self.text) };

@@ -26,8 +26,10 @@ impl Function {
 #[derive(Default)]
 pub(crate) struct Executed {
     pub functions: Vec<Function>,
-    /// Of a script, every line that ran. Of JavaScript, the lines on the way to each call.
+    /// Of a script, every line that ran. Of JavaScript, those that changed a variable or led to a call.
     pub lines: Vec<u32>,
+    /// Of JavaScript, every line on which a statement ran.
+    pub statements: Vec<u32>,
 }
 
 impl Executed {
@@ -49,11 +51,14 @@ impl Executed {
 fn of_javascript(state: &State, event: EventId) -> Option<Executed> {
     let code = state.programs.code(&state.lab)?.get(&event)?;
     let handlers = code.handlers.iter().filter(|it| it.kind != HandlerKind::TopLevel);
+    let writers = code.variables.iter().flatten().filter_map(|change| change.json.as_ref().and(change.line));
+    let calls = code.calls.iter().flat_map(|call| call.lines.iter().copied());
     Some(Executed {
         functions: handlers
             .map(|it| Function { name: it.name.clone(), lines: it.lines.clone(), entry: it.line })
             .collect(),
-        lines: code.calls.iter().flat_map(|call| call.lines.iter().copied()).collect(),
+        lines: calls.chain(writers).chain(code.guard.as_ref().map(|guard| guard.line)).collect(),
+        statements: code.statements.clone(),
     })
 }
 

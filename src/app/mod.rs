@@ -55,6 +55,7 @@ mod theory;
 mod theory_views;
 mod thumbnails;
 mod ui;
+mod variables;
 mod verdict_state;
 mod why;
 mod worker_client;

@@ -115,6 +115,10 @@ impl State {
         let at_failure = self.story().filter(|why| self.is_workbench() && why.at.events == self.lab.cursor().events);
         at_failure.and_then(|why| why.events().pop()).or(self.lab.cursor().latest())
     }
+    /// The number of an event's step in that story.
+    pub fn step_number(&self, event: EventId) -> Option<usize> {
+        Some(self.story()?.story()?.steps.iter().find(|step| step.event == event)?.number)
+    }
     /// That story, ready to be drawn.
     pub fn sequence(&self) -> Option<Sequence<'_>> {
         let (names, is_chinese) = (self.lab.session().names(), self.ui.language == Language::Zh);

@@ -2,7 +2,7 @@
 
 use netsplit_scenario::{Link, open_link};
 use netsplit_study::internal::{contradiction_of, explain_with_progress};
-use netsplit_study::why::{Explanation, Failure, USUAL_STEPS};
+use netsplit_study::why::{Explanation, Failure};
 use netsplit_text::Bilingual;
 use serde::{Deserialize, Serialize};
 
@@ -29,9 +29,7 @@ pub fn explain_link(link: &Link, name: &str, tell: &mut dyn FnMut(ExplainNews)) 
     let failure = Failure::named(&*session, name)?;
     let Bilingual { en, zh } = contradiction_of(&failure);
     tell(ExplainNews::Contradiction { en, zh });
-    Some(explain_with_progress(&mut *session, &failure, USUAL_STEPS, &mut |percent| {
-        tell(ExplainNews::Percent(percent))
-    }))
+    Some(explain_with_progress(&mut *session, &failure, None, &mut |percent| tell(ExplainNews::Percent(percent))))
 }
 
 #[cfg(test)]

@@ -232,7 +232,7 @@ test("an unknown verdict shows a request as the node has received it, and has a 
   assert.equal(verdict, "unknown");
   assert.match(reason, /^no list_committed_offsets succeeded/);
   assert.match(properties.at(-1).operations[0].text, /at n0: list_committed_offsets/);
-  assert.match(netsplit("why", saved), /only when its line break is written[^]*gets list_committed_offsets.*line 5[^]*has no verdict/);
+  assert.match(netsplit("why", saved), /only when its line break is written[^]*gets list_committed_offsets.*\n.*line 5[^]*has no verdict/);
   const { page, errors } = await open("#program", { reducedMotion: "reduce" });
   await page.locator("[data-program-choice]").setInputFiles(saved);
   await stands(page, { standing: "verified" });
@@ -285,18 +285,18 @@ function storyOf(handle, flags) {
     });`);
   const story = netsplit("why", join(simulated(bin, flags).folder, "run.netsplit"));
   assert.doesNotMatch(story, /logged/);
-  assert.ok(story.split("\n").length <= 25, story);
+  assert.ok(story.match(/^. +\d+ +#/gm).length <= 40, story);
   return story;
 }
 
-test("the story of a lost broadcast is the request, the lost messages and the read", () => {
+test("the story of a lost broadcast has the request, the lost messages and the read, and folds the routine", () => {
   const handle = `
     if (body.type === "read") return { messages: [...held.keys()] };
     if ("message" in body) held.set(body.message);
     if (body.type === "broadcast") for (const other of all) if (other !== me) send(other, { type: "tell", message: body.message });`;
   const story = storyOf(handle, "-w broadcast --node-count 3 --time-limit 4 --rate 10 --nemesis partition --nemesis-interval 1");
-  assert.match(story, /^A final read lacks (\d+),[^]*gets broadcast\(message: \1\).*tell\(message: \1\).*\(each lost\)[^]*gets read from/);
-  assert.equal(story.match(/gets broadcast/g).length, 1, story);
+  assert.match(story, /^A final read lacks (\d+),[^]*> .* gets broadcast\(message: \1\)[^#]*tell\(message: \1\).*\(each lost\)[^]*gets read from/);
+  assert.ok(story.match(/gets broadcast/g).length <= 5, story);
 });
 
 test("a story ends at the operation that shows the failure, however long the test goes on", LONG, () => {
@@ -317,7 +317,7 @@ test("a stale answer of seq-kv is a step", LONG, () => {
       const cas = { type: "cas", key: "sum", from, to: from + body.delta, create_if_not_exists: true };
       if ((await call("seq-kv", cas)).type === "cas_ok") break;
     }`;
-  assert.match(storyOf(handle, "-w g-counter --node-count 5 --time-limit 2 --rate 20"), /key\(sum\) = (\d+): sends read_ok\(value: (?!\1\))\d+\) to n\d; that answer is stale/);
+  assert.match(storyOf(handle, "-w g-counter --node-count 5 --time-limit 2 --rate 20"), /sends read_ok\(value: \d+\) to n\d\s+that answer is stale/);
 });
 
 /** Its first request takes it through a sleep, a timeout, a `then` and a timer, which throws. */
@@ -341,7 +341,7 @@ function giveUp() {
 test("the command and the page know the handler and the lines of each event", async () => {
   const { saved } = simulated(withLibrary(TRACED), ONE);
   const story = netsplit("why", saved, "--all");
-  assert.match(story, /timer giveUp expires.*\/\/ giveUp, line 13; line 15: null\.x;/);
+  assert.match(story, /timer giveUp expires[^#]*\/\/ giveUp, line 13; line 15: null\.x;/);
   assert.match(story, /runs {2}on echo, line 6\n[^#]*line 8 {2}writeFileSync[^#]*file\(a\.json\)/);
   const { page, errors } = await open("#program", { reducedMotion: "reduce" });
   await page.locator("[data-program-choice]").setInputFiles(saved);

@@ -14,7 +14,7 @@ const { open } = lab();
 
 test("the site lists every lab, in both languages and without its solutions", () => {
   assert.deepEqual([...fileOf("course").matchAll(/"lab\/(.*?)"/g)].map(([, name]) => name).sort(), NAMES.toSorted());
-  assert.deepEqual(readdirSync(join(DIST, "labs")).sort(), [...NAMES.map((name) => `${name}.toml`), "course.toml", "v1", "v2"].sort());
+  assert.deepEqual(readdirSync(join(DIST, "labs")).sort(), [...NAMES.map((name) => `${name}.toml`), "course.toml", "v1", "v2", "v3"].sort());
   for (const name of NAMES) {
     const count = (pattern) => fileOf(name).match(pattern)?.length;
     for (const key of ["about", "text", "picture", "hints"]) assert.equal(count(new RegExp(`^${key} = `, "gm")), 2, `${name}: ${key}`);
@@ -61,7 +61,7 @@ test("a teacher's lab has invariants and requests of its own, and a story names 
   const withSet = written("node.mjs", bank.replaceAll("{ balance }", "{ seen: new Set([Math.random()]) }"));
   const tested = netsplit("test", "-w", "none", "--simulate", "--bin", withSet, "--invariant", "same=all pairs.a.seen == b.seen");
   assert.match(tested, /verdict: unknown: .* show an array/);
-  assert.match(netsplit("why", grades[0].link), /gets the request `pay .* on pay, line 5/);
+  assert.match(netsplit("why", grades[0].link), /gets the request `pay [^#]* on pay, line 5/);
 });
 
 test("a teacher's lab grades programs, saved runs and links, and says what is none", () => {

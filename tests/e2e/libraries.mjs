@@ -67,7 +67,7 @@ describe("the libraries in Rust", () => {
 
   test("yrs leaves updates pending", () => {
     const story = findAgain("netsplit hunt yrs/scenario.toml --first --threads 1", /^A final read lacks/);
-    assert.match(story, new RegExp(`gets n\\d's update.*applied\\(element: ${story.match(/\d+/)}\\)`));
+    assert.match(story, new RegExp(`gets n\\d's update[^#]*applied\\(element: ${story.match(/\d+/)}\\)`));
   });
 
   test("raft-rs serves a stale read", () => {

@@ -8,7 +8,6 @@ import { netsplit } from "./command.mjs";
 import { ROOT, sample } from "./lab.mjs";
 import { check, solutionIn, text, written } from "./solutions.mjs";
 import { brokenRules, storyOf } from "./stories/rules.mjs";
-import { Run } from "./stories/run.mjs";
 
 const { protocols } = JSON.parse(netsplit("list", "--json"));
 const GALLERY = protocols.flatMap(({ scenarios }) => scenarios.map(({ name }) => name));
@@ -66,11 +65,8 @@ test("each rule refuses a doctored story", () => {
     steps.findLast((step) => step.text.includes("sends vote")).reads.voted_for = null;
     remove("restarts")(steps, story);
   });
-  refuses("raft/vote-not-durable", /rule 3: .* is idle/, (steps, story) => {
-    const { events } = new Run("raft/vote-not-durable");
-    const blank = { ...steps[0], conflict: false, reads: {}, changes: [], faults: [] };
-    story.steps = events.slice(0, 100).map(({ event, node }) => ({ ...blank, event, node, number: event + 1 }));
-  });
+  refuses(link, /rule 3: .* is folded: .* crashes/, (steps) => steps.forEach((step) => (step.folded = true)));
+  refuses(link, /rule 3: .* is folded, but changes/, (steps) => steps.forEach((step) => (step.folded = true)));
   refuses(link, /rule 4: .* includes/, (steps) => (steps.at(-1).faults = steps.flatMap((step) => step.faults)));
   refuses(link, /rule 5: .* no effect/, (steps) => (steps.at(-1).line = steps.find((step) => step.line).line));
   refuses("raft/vote-not-durable", /rule 5: .* not in the user's code/, (steps) => (steps[0].line = { number: 1, text: "term += 1" }));

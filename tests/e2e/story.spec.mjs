@@ -75,22 +75,22 @@ test("a fold opens and closes by mouse, touch and keys, and walking follows the 
   assert.deepEqual([await violations(page), errors], [[], []]);
 });
 
-async function isInView(page) {
+async function isInView(page, index) {
   const body = await page.locator(".story-body").boundingBox();
-  const list = await page.locator(".story-steps").boundingBox();
-  return list.y >= body.y && list.y + list.height <= body.y + body.height;
+  const step = await steps(page).nth(index).boundingBox();
+  return step.y >= body.y && step.y + step.height <= body.y + body.height + 1;
 }
 
-test("Figure 8 fits a laptop, marks its triggers, and shows the moment of the failure", async () => {
+test("Figure 8 opens at its first step, marks its triggers, and shows the moment of the failure", async () => {
   const { page } = await failed(FIGURE_8, LAPTOP);
-  await becomes(() => isInView(page), true);
+  await becomes(() => isInView(page, 0), true);
   await isAt(page, -1);
   assert.match(await headline(page), /failure/);
   assert.equal(await page.locator(".seq-trigger").first().textContent(), "trigger");
   assert.equal(await page.locator(".seq-origin, .story-origin, .story-trigger").count(), 3);
 });
 
-test("a lab's story fits beside the code, and the run stands at its last step until it closes", LONG, async () => {
+test("a lab's story stands beside the code, and the run stands at its last step until it closes", LONG, async () => {
   const { page } = await open("#lab/partitions", LAPTOP);
   const code = `import { node, on, reply, send } from "./maelstrom.mjs";
     const all = [];
@@ -107,7 +107,7 @@ test("a lab's story fits beside the code, and the run stands at its last step un
   await page.locator('[data-action="check-level"]').click();
   await showShorter(page);
   await isAt(page, -1);
-  await becomes(() => isInView(page), true);
+  await becomes(() => isInView(page, -1), true);
   await setCode(page, `// An edit moves the handlers down.\n${code}`);
   await page.getByRole("option", { name: /on read, line 11/ }).last().waitFor();
   await isAt(page, -1);

@@ -42,19 +42,23 @@ test("a failed level opens its story, a step marks its lines, and added output a
   assert.deepEqual(await page.locator(".levels > li").evaluateAll((all) => all.map((it) => it.className)), ["open", "bad", "open"]);
   await page.getByRole("option", { name: /on broadcast, line 4/ }).first().click();
   await becomes(() => places(page), /on broadcast\s+tell$/);
-  assert.deepEqual((await page.locator(".cm-line.lit").allInnerTexts()).map((it) => it.trim().slice(0, 5)), ["tell(", "reply", "node."]);
+  assert.deepEqual((await page.locator(".cm-line.lit").allInnerTexts()).map((it) => it.trim().slice(0, 5)), ["all.a", "tell(", "reply", "node."]);
   assert.equal(await page.locator(".top .chip, .editor-foot :is(.good, .wrong), .alarm").count(), 0, "the story alone gives the verdict");
 
   const { events, hash } = await run(page);
   await setCode(page, `${TELLS_ONCE}console.`);
-  await page.locator(".story-said", { hasText: "SyntaxError" }).waitFor();
+  await page.locator(".editor-foot", { hasText: "Unexpected token" }).waitFor();
+  await stands(page, { hash, middle: "story" });
   await setCode(page, TELLS_ONCE.replace("all.add(message);", 'all.add(message); console.error("has", all.size);'));
   await becomes(() => output(page), ["has 1"]);
   await page.locator('[data-retest="still-fails"]').waitFor();
   await page.getByRole("option", { name: /on broadcast/, selected: true }).waitFor();
   assert.notEqual((await run(page)).hash, hash);
-  assert.ok((await page.locator(".editor").boundingBox()).height >= 25 * 19);
   assert.deepEqual(await violations(page), []);
+  const lines = async () => (await page.locator(".editor").boundingBox()).height / 19;
+  assert.ok((await lines()) >= 16);
+  await page.getByRole("button", { name: "Variables" }).click();
+  await becomes(lines, (count) => count >= 25);
 
   await changed(page, () => gutter(page, 10));
   await becomes(() => places(page), /on read/);

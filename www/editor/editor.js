@@ -15,6 +15,9 @@ import { CHINESE } from "./phrases.js";
 import { script } from "./script.js";
 import { theme } from "./theme.js";
 import { toml } from "./toml.js";
+import { values } from "./values.js";
+
+export { syntaxError } from "./syntax.js";
 
 if (!document.adoptedStyleSheets) throw new Error("the editor needs adopted style sheets"); // The text area stays.
 
@@ -73,6 +76,7 @@ class Editor {
     const extensions = [
       { javascript, script, toml }[syntax](() => this.page),
       mode === "code" ? [codeKeys((line) => this.page.chooseLine(line)), autocompletion({ selectOnOpen: false, interactionDelay: 0, icons: false })] : [],
+      mode === "code" ? values(() => this.page) : [],
       mode === "form" ? [] : [history(), undoKeys, invertedEffects.of(({ effects }) => effects.filter((it) => it.is(replaced)))],
       EditorState.readOnly.of(mode === "readonly"),
       EditorView.editorAttributes.of({ "data-mode": mode }),

@@ -20,20 +20,25 @@ class GutterClass extends GutterMarker {
 }
 
 /** @param {import("@codemirror/state").Text} doc @param {Marks} marks */
-function decorate(doc, { handlers, lines, label, thrown }) {
-  /** The class of each line. The later one is the stronger. @type {Map<number, string>} */
-  const classes = new Map();
-  for (const { start, end } of handlers) {
-    for (let line = start; line <= Math.min(end, doc.lines); line += 1) classes.set(line, "handler");
+function decorate(doc, { handlers, statements, lines, label, writer, thrown }) {
+  /** The tint of each line. The later one is the stronger. @type {Map<number, string>} */
+  const tints = new Map();
+  for (const line of statements) tints.set(line, "ran");
+  for (const line of lines) tints.set(line, "lit");
+  if (writer) tints.set(writer[0], "lit writer");
+  // In other steps, the line that throws keeps only its sign.
+  if (thrown) tints.set(thrown, statements.length === 0 || statements.includes(thrown) ? "thrown" : "throws");
+  const labels = new Map([[handlers[0]?.start ?? lines[0] ?? thrown, label], ...(writer ? [writer] : [])]);
+  const inHandlers = new Set();
+  for (const { start, end } of handlers) for (let line = start; line <= Math.min(end, doc.lines); line += 1) inHandlers.add(line);
+  const [text, gutter] = /** @type {[any[], any[]]} */ ([[], []]);
+  for (const line of new Set([...inHandlers, ...tints.keys()])) {
+    if (line < 1 || line > doc.lines) continue;
+    const names = [...(tints.get(line)?.split(" ") ?? []), ...(inHandlers.has(line) ? ["handler"] : [])];
+    const attributes = labels.get(line) ? { "data-label": labels.get(line) ?? "" } : undefined;
+    text.push(Decoration.line({ class: names.join(" "), attributes }).range(doc.line(line).from));
+    gutter.push(new GutterClass(names.map((name) => `${name}-gutter`).join(" ")).range(doc.line(line).from));
   }
-  for (const line of lines) classes.set(line, "lit");
-  if (thrown) classes.set(thrown, "thrown");
-  const labelled = label && (handlers[0]?.start ?? lines[0] ?? thrown);
-  const marked = [...classes].filter(([line]) => line >= 1 && line <= doc.lines);
-  const text = marked.map(([line, name]) =>
-    Decoration.line({ class: name, attributes: line === labelled ? { "data-label": label } : {} }).range(doc.line(line).from),
-  );
-  const gutter = marked.map(([line, name]) => new GutterClass(`${name}-gutter`).range(doc.line(line).from));
   return { text: RangeSet.of(text, true), gutter: RangeSet.of(gutter, true) };
 }
 

@@ -3,8 +3,10 @@
 /** Lines are counted from 1. */
 export interface Marks {
   handlers: { start: number; end: number }[];
+  statements: number[];
   lines: number[];
   label: string;
+  writer: [line: number, label: string] | null;
   thrown: number | null;
   reveal: [id: number, line: number] | null;
 }
@@ -22,6 +24,8 @@ export interface Settings {
 export interface Page {
   changed(text: string, isReplaced: boolean): void;
   chooseLine(line: number): void;
+  /** What to show for a name such as `raft.term`, if it is a variable. */
+  describeValue(name: string): string | undefined;
   /** The start and the end of each keyword of a script, in turn. */
   keywords(text: string): Uint32Array;
   vocabulary(text: string): string[];

@@ -43,12 +43,13 @@ const gutters = {
 
 // Each mark has a sign, because colour must not be the only one.
 const marks = {
-  ".handler, .handler-gutter": { background: "var(--handler-line)" },
+  ".ran, .ran-gutter": { background: "var(--ran-line)" },
   ".lit, .lit-gutter": { background: "var(--lit-line)" },
+  ".writer": { outline: "2px solid var(--accent)", outlineOffset: "-2px" },
   ".thrown, .thrown-gutter": { background: "var(--danger-soft)" },
   ".cm-gutter-lint .handler-gutter": { borderLeft: "2px solid var(--warn)" },
   ".cm-gutter-lint .lit-gutter:empty::before": { content: '"►"', color: "var(--warn)" },
-  ".cm-gutter-lint .thrown-gutter:empty::before, .cm-lint-marker-error::before": { content: '"✕"', color: "var(--danger)", fontWeight: "700" },
+  ".cm-gutter-lint :is(.thrown-gutter, .throws-gutter):empty::before, .cm-lint-marker-error::before": { content: '"✕"', color: "var(--danger)", fontWeight: "700" },
   ".cm-lint-marker-warning::before": { content: '"▲"', color: "var(--warn)" },
   ".cm-line[data-label]": { display: "flow-root" },
   ".cm-line[data-label]::after": { content: "attr(data-label)", float: "right", paddingLeft: "8px", color: "var(--warn)", font: `600 ${UI_FONT}` },
@@ -77,6 +78,7 @@ const tooltips = {
   ".cm-tooltip.cm-tooltip-autocomplete > ul > li": { padding: "0 8px", lineHeight: "24px" },
   ".cm-tooltip-autocomplete ul li[aria-selected]": { background: "var(--accent-soft)", color: "inherit", outline: "1px solid var(--accent)" },
   ".cm-tooltip-hover, .cm-tooltip.cm-tooltip-lint": { maxWidth: "100%" },
+  ".value-tip": { padding: "2px 8px", overflowWrap: "anywhere" },
   ".cm-completionMatchedText": { fontWeight: "700", textDecoration: "none" },
   ".cm-completionDetail": { margin: "0", color: "var(--text-muted)", fontStyle: "normal" },
   ".cm-completionInfo, .cm-diagnostic": { font: UI_FONT },

@@ -253,17 +253,17 @@ pub struct WhyArgs {
     /// The violated invariant or consistency model to explain; without a name, the first failure
     #[arg(long, value_name = "NAME", num_args = 0..=1, default_missing_value = "")]
     pub violation: Option<String>,
-    /// Show about this many steps of a failure, and fold the others
-    #[arg(long, value_name = "N", default_value_t = netsplit_study::why::USUAL_STEPS, conflicts_with = "field")]
-    pub steps: usize,
+    /// Show about this many steps of a failure, and fold the others [default: all that it needs]
+    #[arg(long, value_name = "N", conflicts_with = "field")]
+    pub steps: Option<usize>,
     /// Print the story as a sequence diagram
     #[arg(long, value_name = "FORMAT", conflicts_with_all = ["field", "all"])]
     pub to: Option<StoryFormat>,
     /// Print the story as JSON, with its folded steps
     #[arg(long, conflicts_with_all = ["field", "all", "to"])]
     pub json: bool,
-    /// Open all folds; then list all needed events in detail, and link the run that holds
-    #[arg(long, conflicts_with = "field")]
+    /// Also list all needed events in detail. For a failure, open all folds, and link the run that holds
+    #[arg(long)]
     pub all: bool,
     /// Switch on a known bug from `netsplit list PROTOCOL` (can be repeated)
     #[arg(long, value_name = "NAME")]

@@ -44,6 +44,7 @@ mod shell;
 mod site;
 mod site_copy;
 mod sweep;
+mod terminal;
 mod test;
 mod threads;
 mod vary;
@@ -124,8 +125,7 @@ fn remark(text: &str) {
 pub fn main() -> ExitCode {
     let arguments = Arguments::read();
     programs::install(arguments.program);
-    // What files and links hold must not command the terminal.
-    let mut out = Printed(BufWriter::new(std::io::stdout().lock()));
+    let mut out = terminal::Output(BufWriter::new(std::io::stdout().lock()));
     let result = carry_out(arguments.command, &mut out).and_then(|verdict| match out.flush() {
         // The verdict is known, whether or not anybody reads all that led to it.
         Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(error.into()),

@@ -2,6 +2,7 @@
 
 use crate::args::{OutputForm, RunArgs};
 use crate::input::{self, Input, InputError};
+use crate::terminal;
 use crate::{CommandError, ExitStatus, mended, misses, remark};
 use netsplit_scenario::branches::Branches;
 use netsplit_scenario::internal::NO_MISTAKES;
@@ -76,10 +77,8 @@ pub fn run(how: &RunArgs, out: &mut impl Write) -> Result<ExitStatus, CommandErr
         }
         out.write_all(summary.text().as_bytes())?;
         measures(&measure(&*session), session.names(), OutputForm::Table, out)?;
-        match comparison {
-            Some(said) => writeln!(out, "verdict: {}: {said}", conclusion.word())?,
-            None => writeln!(out, "verdict: {conclusion}")?,
-        }
+        let text = comparison.map_or_else(|| conclusion.to_string(), |said| format!("{}: {said}", conclusion.word()));
+        writeln!(out, "{}", terminal::verdict(conclusion.holds(), &text))?;
     }
     Ok(ExitStatus::of(&conclusion))
 }

@@ -1,19 +1,19 @@
 //! `netsplit run` and `why` for a recording of real processes. It cannot be played again, so they print what it holds.
 
 use crate::args::{RunArgs, WhyArgs};
-use crate::why::{export, print_story};
+use crate::terminal::{Style, verdict};
+use crate::why::{explained, export, print_story, print_text};
 use crate::{CommandError, ExitStatus, exchange};
 use netsplit_exchange::Replay;
 use netsplit_exchange::internal::RecordedTest;
 use netsplit_scenario::Session;
 use netsplit_study::internal::{Conclusion, recorded_failure, story_of};
-use netsplit_study::why::explain;
 use netsplit_text::line;
 use serde_json::json;
 use std::io::Write;
 
-const LEGEND: &str = "Real processes cannot be replayed, so the steps say what happened, and not what caused it\n\
-    ! is in the contradiction, > is the decisive step. `--steps N` opens folds, `--all` opens all";
+const NO_REPLAY: &str = "Real processes cannot be replayed, so the steps say what happened, and not what caused it";
+const LEGEND: &str = "! is in the contradiction, > is where a value is lost. `--all` opens the folds";
 
 fn open_test(path: &str, options: &[(&str, bool)]) -> Result<(Replay, RecordedTest), CommandError> {
     let (replay, test) = exchange::open_log(path, options)?;
@@ -42,7 +42,7 @@ pub fn run(how: &RunArgs, out: &mut impl Write) -> Result<ExitStatus, CommandErr
         if test.holds == Some(false) {
             print_failure(&test, out)?;
         }
-        writeln!(out, "verdict: {conclusion}")?;
+        writeln!(out, "{}", verdict(conclusion.holds(), &conclusion.to_string()))?;
     }
     Ok(ExitStatus::of(&conclusion))
 }
@@ -54,7 +54,7 @@ pub fn why(how: &WhyArgs, out: &mut impl Write) -> Result<ExitStatus, CommandErr
     let Some(failure) = recorded_failure(&replay) else {
         return Err(exchange::refusal(&how.run, "the recorded test has passed, so there is no failure to explain"));
     };
-    let explanation = explain(&mut replay, &failure, if how.all { usize::MAX } else { how.steps });
+    let explanation = explained(&mut replay, &failure, how);
     if how.json || how.to.is_some() {
         export(&replay, how, &explanation, out)?;
     } else if explanation.steps.is_empty() {
@@ -64,8 +64,9 @@ pub fn why(how: &WhyArgs, out: &mut impl Write) -> Result<ExitStatus, CommandErr
         if how.all || !test.stderr.is_empty() {
             print_evidence(&test, out)?;
         }
-        let verdict = if test.holds.is_some() { "has failed" } else { "has no verdict" };
-        writeln!(out, "the test {verdict}. {LEGEND}")?;
+        let result = if test.holds.is_some() { "has failed" } else { "has no verdict" };
+        print_text(&format!("the test {result}. {NO_REPLAY}"), None, out)?;
+        print_text(LEGEND, Some(Style::Faint), out)?;
     }
     Ok(ExitStatus::Well)
 }

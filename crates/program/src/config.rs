@@ -149,7 +149,8 @@ impl Config {
         );
         let files = serde_json::from_str(self.files.as_deref().unwrap_or("{}")).ok();
         let disk = files.and_then(disk_with).ok_or_else(|| Impossible::new("files", wanted))?;
-        Ok(Launch { revision: self.revision, env, args: self.args.clone(), disk })
+        let tolerates_logs = self.lab.is_some() && self.revision > 2;
+        Ok(Launch { revision: self.revision, env, args: self.args.clone(), disk, tolerates_logs })
     }
 
     /// The limits at which a node is stopped.

@@ -14,6 +14,7 @@ use crate::flood::FloodWatch;
 use crate::launch::FIRST_REVISION;
 use crate::list::List;
 use crate::not_given::NotGiven;
+use crate::panic::Panic;
 use crate::protocol::{Program, View};
 use crate::reasons;
 use crate::request::{Answer, is_error};
@@ -26,7 +27,6 @@ use netsplit_sim::{
     Bilingual, Condition, EventId, Evidence, Link, Monitor, NodeId, Ratio, Scene, Span, Time, Violation, World, told,
 };
 use std::collections::BTreeMap;
-use std::ops::Range;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -489,17 +489,9 @@ fn doubt_set_up(report: &mut Report, deployment: &Deployment, world: &World<Prog
     }
 }
 
-/// The lines of a standard error with the message of a panic. Rust writes the place first, on a line of its own.
-pub fn panic_lines(stderr: &[String]) -> Option<Range<usize>> {
-    let is_rust = |line: &String| line.contains(" panicked at ");
-    let first =
-        stderr.iter().position(|line| line.starts_with("panic") || line.starts_with("fatal error") || is_rust(line))?;
-    Some(first..stderr.len().min(first + if is_rust(&stderr[first]) { 2 } else { 1 }))
-}
-
 /// The lines of a standard error that tell most: from a panic's message on, or else the last.
 fn telling(stderr: &[String]) -> &[String] {
-    let from = panic_lines(stderr).map(|lines| lines.start).unwrap_or(stderr.len().saturating_sub(QUOTED_LINES));
+    let from = Panic::first_line(stderr).unwrap_or(stderr.len().saturating_sub(QUOTED_LINES));
     &stderr[from..stderr.len().min(from + QUOTED_LINES)]
 }
 

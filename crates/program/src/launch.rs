@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 /// The revision of the tests that this release makes. Runs that name none have the first, in which `sort` and `HOME` depend
 /// on words in the program's file, and the nemesis kills a node only between handlers. Up to the second, JavaScript has no
-/// `stream`, and cannot load a module that the simulation lacks.
+/// `stream`, and cannot load a module that the simulation lacks, and a lab stops a node that logs to standard output.
 pub const REVISION: u32 = 3;
 /// That of stored runs which name none.
 pub const FIRST_REVISION: u32 = 1;
@@ -19,6 +19,9 @@ pub(crate) struct Launch {
     pub args: Vec<String>,
     #[serde(skip)]
     pub disk: Disk,
+    /// Whether a line of standard output that is no message counts as one of standard error, instead of stopping the node.
+    #[serde(skip)]
+    pub tolerates_logs: bool,
 }
 
 /// A disk with these texts and their directories. Nothing if a path is empty, goes up, or is that of a directory too.

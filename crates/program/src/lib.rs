@@ -36,6 +36,7 @@ mod list;
 mod not_given;
 mod own_invariant;
 mod own_request;
+mod panic;
 mod processes;
 mod protocol;
 mod reasons;
@@ -65,17 +66,20 @@ pub mod internal {
     pub use crate::crash::{Effect, Loss};
     pub use crate::deployment::{Checks, Rules};
     pub use crate::execution::javascript::lacking::{lacking_clause, lacking_remark};
-    pub use crate::execution::tracing::code::{Call, CallKind, EventCode, Handler, HandlerKind, TimerName};
+    pub use crate::execution::tracing::code::{
+        Call, CallKind, EventCode, Guard, Handler, HandlerKind, TimerName, VariableChange,
+    };
     pub use crate::inspect::{has_power_cuts, is_waiting, latest_effects, replica, shows_log, variables};
     pub use crate::judge::{activity, blamed_index, doubt, lacking_names, lacks_service, loss_in, unserved};
-    pub use crate::judge::{invariant_fields, panic_lines, unshown};
+    pub use crate::judge::{invariant_fields, unshown};
     pub use crate::launch::{FIRST_REVISION, REVISION};
     pub use crate::letter::label;
     pub use crate::own_request::{RequestForm, as_own};
+    pub use crate::panic::Panic;
     pub use crate::protocol::{BEGIN_TIMER, WAKE_TIMER};
     pub use crate::request::operation;
     pub use crate::shown::{FIRST, LOG, LogEntry, ROLE, Replica, SHOWN_ROLES, TERM};
-    pub use crate::tracer::{Tracer, code_of};
+    pub use crate::tracer::{Tracer, code_up_to};
 
     /// Nodes in JavaScript.
     pub mod javascript {

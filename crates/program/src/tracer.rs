@@ -55,32 +55,21 @@ impl Tracer {
         let Some((event, restart, executed)) = self.groups.front_mut().and_then(VecDeque::pop_front) else {
             return false;
         };
-        let code = self.replays.code(&executed).unwrap_or_default();
+        let code = EventCode { is_start: executed.is_start(), ..self.replays.code(&executed).unwrap_or_default() };
         // A program starts one event after its restart, but a story tells both as one step.
         found.extend(restart.map(|restart| (restart, code.clone())));
         let stderr = executed.reactions.iter().flat_map(|it| &it.stderr);
         let printed = stderr.filter(|line| Shown::of(line).is_none()).map(ToString::to_string).collect();
-        found.insert(event, EventCode { printed, ..code });
+        let has_logged_to_stdout = executed.reactions.iter().any(|it| it.has_logged_to_stdout);
+        found.insert(event, EventCode { printed, has_logged_to_stdout, ..code });
         true
     }
 }
 
-/// The code of at least these events. Each node is replayed only as far as they need.
-pub fn code_of(recording: &dyn AnyRecording, events: &[EventId]) -> BTreeMap<EventId, EventCode> {
+/// The code of all events up to the `last`.
+pub fn code_up_to(recording: &dyn AnyRecording, last: EventId) -> BTreeMap<EventId, EventCode> {
     let (trace, mut tracer, mut found) = (recording.trace(), Tracer::default(), BTreeMap::new());
-    let mut last = BTreeMap::new();
-    for (event, node) in events.iter().filter_map(|event| Some((*event, trace.event(*event)?.somewhere()?))) {
-        last.entry(node).and_modify(|it| *it = event.max(*it)).or_insert(event);
-    }
-    recording.watch(
-        0..events.iter().max().map_or(0, |it| it.0.saturating_add(1).min(trace.len())),
-        &mut |event, world| {
-            // With the event after the last one, which may be a restart.
-            if trace.event(event).is_some_and(|row| last.get(&row.node) >= Some(&row.before)) {
-                tracer.note(trace, event, world);
-            }
-        },
-    );
+    recording.watch(0..last.0.saturating_add(1).min(trace.len()), &mut |event, world| tracer.note(trace, event, world));
     while tracer.step(&mut found) {}
     found
 }

@@ -2,6 +2,7 @@
 //! ends in an error with a position.
 
 mod compute;
+pub(crate) mod evidence;
 mod host;
 mod intrinsics;
 
@@ -11,6 +12,7 @@ use crate::cost::Cost;
 use crate::mistake::Mistake;
 use crate::program::{Block, Deed, Expr, Handler, Place, Program, Step, Variable};
 use crate::value::{Change, Copies, Value};
+use evidence::AtFailure;
 use netsplit_sim::told;
 use std::ops::Range;
 
@@ -48,8 +50,9 @@ pub struct Machine<'a> {
     copies: Copies,
     cost: Cost,
     depth: u32,
-    /// The ghost variables at the first `fail`. An invariant goes on after it, and may change them.
-    pub(crate) ghosts_at_failure: Option<Vec<Value>>,
+    /// Whether a `fail` looks for the items that its conditions have read.
+    pub(crate) finds_items: bool,
+    pub(crate) failure: Option<AtFailure>,
 }
 
 type Run<T> = Result<T, Box<Mistake>>;
@@ -77,7 +80,8 @@ impl<'a> Machine<'a> {
             copies,
             cost,
             depth: 0,
-            ghosts_at_failure: None,
+            finds_items: false,
+            failure: None,
         }
     }
 
@@ -308,8 +312,10 @@ impl<'a> Machine<'a> {
                 for expr in at {
                     nodes.extend(self.nodes(expr)?);
                 }
-                self.ghosts_at_failure.get_or_insert_with(|| self.state.ghosts.to_vec());
                 self.act(Act::Fail(reason, nodes), span)?;
+                if self.failure.is_none() {
+                    self.failure = Some(self.at_failure(deed));
+                }
             }
             _ => {}
         }

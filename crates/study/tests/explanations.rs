@@ -5,8 +5,8 @@ use netsplit_run::{Progress, Scenario, Session, file, gallery, open, open_link};
 use netsplit_sim::EventId;
 use netsplit_sim::trace::What;
 use netsplit_study::flaws::flaws;
-use netsplit_study::internal::{all_needed, story_of};
-use netsplit_study::why::{Explanation, Failure, Sentence, Step, USUAL_STEPS, explain, steps};
+use netsplit_study::internal::{all_needed, explain_with_progress, story_of};
+use netsplit_study::why::{Explanation, Failure, Sentence, Step, explain, steps};
 
 fn played(scenario: Scenario) -> Box<dyn Session> {
     let mut session = open(scenario).expect("it can be played");
@@ -20,7 +20,7 @@ fn explained(scenario: Scenario, name: &str) -> (Box<dyn Session>, Explanation) 
     let failure = Failure::all(&*session).into_iter().next().expect("it fails");
     assert_eq!(failure.name, name);
     let before = (session.cursor(), session.hash());
-    let explanation = explain(&mut *session, &failure, USUAL_STEPS);
+    let explanation = explain_with_progress(&mut *session, &failure, None, &mut |_| {});
     assert_eq!((session.cursor(), session.hash()), before, "{name}");
     let Explanation { story, steps, decisive, evidence, events, .. } = &explanation;
     assert_eq!(story[0].event, Some(failure.event));
@@ -82,7 +82,7 @@ fn english(sentences: &[Sentence]) -> String {
 fn lines(why: &Explanation) -> String {
     let steps = story_of(why).steps.iter().zip(1..).map(|(step, number)| {
         let code = step.line.as_ref().map(|(row, code)| format!(" // {row}: {code}")).unwrap_or_default();
-        format!("\n{number} {}{code}", step.text.en)
+        format!("\n{number} {}{code}", step.text().en)
     });
     english(&why.story) + "\n" + &story_of(why).origin.en + &steps.collect::<String>()
 }
@@ -193,10 +193,11 @@ fn values_are_followed_back_to_their_requests() {
 }
 
 #[test]
-fn polls_are_folded_or_counted() {
+fn repeated_polls_are_folded_but_no_change_of_a_value_in_dispute() {
     let why = with_a_late_answer();
-    assert!(why.steps.len() <= 8 && why.steps.iter().all(|step| !told(step).contains("`poll`")), "{}", lines(&why));
-    says(&why.left_out.unwrap().text.en, &["Events left out: "]);
+    let (folded, in_view): (Vec<_>, Vec<_>) = story_of(&why).steps.iter().partition(|step| step.is_folded);
+    assert!(folded.len() > 50 && folded.iter().all(|step| step.changes.is_empty()), "{}", lines(&why));
+    assert!(in_view.len() < 20 && why.left_out.is_none(), "{}", lines(&why));
 }
 
 #[test]
@@ -235,6 +236,22 @@ invariant stays {
 }
 
 #[test]
+fn the_evidence_is_the_item_that_the_check_read_when_it_failed() {
+    let script = "\
+memory seen = []
+on request add(name) { seen += [name]; reply }
+ghost marks = {}
+invariant clean {
+    marks = {a: \"good\", b: \"bad\", c: \"good\"}
+    for name in nodes[0].seen { if marks[name] == \"bad\" { fail \"has a bad name\" at nodes[0] } }
+}
+";
+    let why = explained(of_script(script, &adds(&["a", "b"])), "clean").1;
+    let values: Vec<_> = story_of(&why).conflicts.iter().map(|it| format!("{} = {}", it.variable, it.value)).collect();
+    assert!(values.contains(&r#"marks.b = "bad""#.to_owned()) && !values.concat().contains("good"), "{values:?}");
+}
+
+#[test]
 fn a_durable_value_is_followed_and_only_what_was_read_is_called_read() {
     let script = "\
 disk x = \"good\"
@@ -267,7 +284,7 @@ invariant no_b { for node in nodes { if node.got == \"b\" { fail \"has b\" at no
 ";
     let timeline = format!(r#"{{ at = "1ms", disk = "n1", write = "500ms" }}, {}"#, adds(&["a", "b"]));
     let story = lines(&explained(of_script(script, &timeline), "no_b").1);
-    says(&story, &["the request `add b`: waits for its disk; sends tell(name: \"b\") to n2; answers \"b\"."]);
+    says(&story, &["the request `add b`: waits for its disk; sends tell(name: \"b\") to n2; answers \"b\""]);
     assert_eq!((story.matches("tell(name: \"b\")").count(), story.matches("answers \"b\"").count()), (1, 1), "{story}");
 }
 
@@ -321,7 +338,7 @@ invariant never {
 }
 
 #[test]
-fn every_vote_is_a_step_and_some_are_folded() {
+fn every_vote_is_in_view() {
     let script = "\
 memory votes = {}
 memory voted = false
@@ -337,7 +354,7 @@ invariant few {
 ";
     let text = format!("timeline = [{}]\n[protocol]\nscript = '''\n{script}'''\n[nodes]\nnode = 5\n", adds(&["a"]));
     let (_, why) = explained(file::parse(&text).unwrap(), "few");
-    assert_eq!((lines(&why).matches("voted false → true").count(), why.steps.len(), why.untold), (4, 7, 2));
+    assert_eq!((lines(&why).matches("voted false → true").count(), why.steps.len(), why.untold), (4, 9, 0));
 }
 
 #[test]
@@ -443,7 +460,7 @@ fn a_stale_read_is_told_with_its_operations_and_the_way_of_the_value() {
         { at = "105ms", invoke = "n2", op = { get = { key = "x" } } }"#;
     let (session, why) = explained(of_script(script, timeline), "linearizable");
     says(&english(&why.story), &["A stale read: n2 read absent although n1 had written 7"]);
-    says(change(&why), &["if n1's `copy` to n2 of step 1 arrives before step 2"]);
+    says(change(&why), &["if n1's `copy` to n2 of step 3 arrives before step 4"]);
     says(&english(&why.evidence), &["n1: put x 7", "n2: get x → absent"]);
     assert_eq!(why.needed.as_ref().unwrap().events, [EventId(4), EventId(5)]);
     says(&lines(&why), &["copy(key: \"x\", value: \"7\") to n2 (still on its way at the end)"]);
@@ -499,11 +516,11 @@ eventually finishes {
     let (session, why) = explained(of_script(script, ""), "finishes");
     says(&english(&why.story), &["reads done, which changes only in line 5 of `on hello(n)`"]);
     assert!(why.steps.len() < 8 && session.violations()[0].event.0 > 50);
-    says(&lines(&why), &["no variable changes", "more of this type follow", "`n > 1` is false"]);
+    says(&lines(&why), &["no variable changes", "`n > 1` is false"]);
 }
 
 #[test]
-fn a_wait_is_told_by_the_nodes_whose_variables_the_promise_reads() {
+fn a_wait_names_what_the_promise_reads_and_folds_what_repeats() {
     let text = "[protocol]\nscript = '''
 kind boss {
     memory paid = false
@@ -522,7 +539,8 @@ eventually settled {
     let (_, why) = explained(file::parse(text).unwrap(), "settled");
     let all = english(&why.story) + &why.steps.iter().map(told).collect::<String>();
     says(&all, &["b1: “is not paid”", "reads paid", "line 4", "p1 receives bill from b1"]);
-    assert!(!all.contains("w1"), "{all}");
+    // The first tick and the last step.
+    assert_eq!(all.matches("w1's timer").count(), 2, "{all}");
 }
 
 #[test]
@@ -538,11 +556,12 @@ fn a_long_explanation_keeps_the_steps_of_its_story() {
 }
 
 #[test]
-fn every_failure_of_the_gallery_has_a_short_story() {
+fn every_failure_of_the_gallery_has_its_faults_in_view() {
     for scenario in gallery::entries().map(|entry| of_gallery(&entry.full_name())) {
         let Some(failure) = Failure::all(&*played(scenario.clone())).into_iter().next() else { continue };
         let (_, why) = explained(scenario, failure.name);
-        assert!((1..=12).contains(&why.steps.len()), "{}", lines(&why));
+        let mut folded = story_of(&why).steps.iter().filter(|step| step.is_folded);
+        assert!(!why.steps.is_empty() && folded.all(|step| step.faults.is_empty()), "{}", lines(&why));
     }
 }
 
@@ -558,7 +577,7 @@ fn a_script_can_fail_where_no_invariant_reports_it() {
 fn figure_8_has_its_elections_in_view_and_its_triggers_apart_from_the_bug() {
     let (_, why) = explained(of_gallery("raft/figure-8-rule-off"), "leader-completeness");
     let in_view: Vec<_> = story_of(&why).steps.iter().filter(|step| !step.is_folded).collect();
-    let text: String = in_view.iter().map(|step| step.text.en.as_str()).collect();
+    let text: String = in_view.iter().map(|step| step.text().en).collect();
     says(&text, &["leads term 2", "`put x 2`", "leads term 3", "`put x 3`", "leads term 4", "leads term 5"]);
     let decisive = in_view.iter().find(|step| step.is_decisive).unwrap();
     assert!(decisive.is_conflict && !decisive.is_trigger && in_view.iter().any(|step| step.is_trigger));
@@ -572,7 +591,7 @@ fn a_harmless_write_is_not_blamed_for_a_lost_invalidation() {
 }
 
 #[test]
-fn a_record_that_comes_back_changed_after_a_crash_is_decisive() {
+fn no_step_is_decisive_without_a_bug_or_a_lost_value() {
     let script = "\
 disk lives = 0
 memory job = none
@@ -583,7 +602,8 @@ invariant first { if nodes[0].up and nodes[0].job != none and nodes[0].job.life 
 ";
     let crash = r#", { at = "150ms", crash = "n1" }, { at = "160ms", restart = "n1" }"#;
     let (_, why) = explained(of_script(script, &(adds(&["a", "a"]) + crash)), "first");
-    says(&lines(&why), &["of n1: “line is busy”", "job.life 1 → 2", "has job again, but not as before its crash"]);
+    says(&lines(&why), &["of n1: “line is busy”", "`add a`: job = {life: 1", "`add a`: job = {life: 2"]);
+    assert!(story_of(&why).steps.iter().all(|step| !step.is_decisive && !step.is_folded));
 }
 
 #[test]
@@ -634,8 +654,7 @@ invariant few { if nodes[0].up and nodes[0].laps > 2100 { fail \"is dizzy\" at n
 ";
     let until = netsplit_sim::Time::ZERO + netsplit_sim::Span::secs(30);
     let (_, why) = explained(Scenario { until, ..of_script(script, "") }, "few");
-    assert_eq!((why.steps.len(), story_of(&why).steps.len()), (7, 2_000));
-    assert_eq!(story_of(&why).origin.en, "The value of step 2000 comes from step 1999.");
+    assert_eq!(story_of(&why).steps.len(), 2_000);
 }
 
 #[test]

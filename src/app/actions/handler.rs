@@ -1,6 +1,6 @@
 //! Goes to other times that a piece of the code ran.
 
-use super::{run, script};
+use super::{script, story};
 use crate::app::executed::events_at_line;
 use crate::app::handle::App;
 use crate::app::lab::MOST_AT_ONCE;
@@ -11,10 +11,7 @@ use netsplit_text::{Words, words};
 
 const NOT_EARLIER: Words = words("This code did not run earlier.", "这段代码在此之前没有运行过。");
 const NOT_LATER: Words = words("This code does not run again.", "这段代码之后不再运行。");
-const NEVER: Words = words(
-    "No step is known to have run this line. Print something there to find out.",
-    "没有哪一步已知运行过这一行。在那里打印一些内容即可确认。",
-);
+const NEVER: Words = words("No step is known to have run this line.", "没有哪一步已知运行过这一行。");
 const NOT_YET: Words = words("This version of the code has not run yet.", "这个版本的代码还没有运行。");
 
 /// Which time is wanted.
@@ -48,8 +45,7 @@ pub(crate) fn go_to(app: &App, line: u32, node: Option<NodeId>, wanted: Occurren
     match found {
         Ok(event) => {
             app.change_ui(Ui::uncover_run);
-            run::go_to(app, *event);
-            run::select(app, None); // The diagram would show the event's vector clock and causal past.
+            story::go_to(app, *event);
         }
         Err(reason) => app.remark(reason),
     }

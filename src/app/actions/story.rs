@@ -8,6 +8,7 @@ use crate::app::state::State;
 use crate::app::ui::Diagram;
 use crate::app::why::{Autoplay, InterruptedStory, Rewound, Why};
 use netsplit_scenario::Selection;
+use netsplit_sim::EventId;
 use netsplit_text::{Words, words};
 
 /// The id of the story's panel.
@@ -84,6 +85,20 @@ fn step(app: &App, is_forward: bool) -> bool {
     to.inspect(|event| run::go_to(app, *event)).is_some()
 }
 
+/// Goes to an event, and opens its fold. A program's restart is the step of its start.
+pub(crate) fn go_to(app: &App, mut event: EventId) {
+    app.change(|state| {
+        let cause = state.lab.session().trace().event(event).map(|row| row.cause);
+        let is_start = state.lab.code_of(event).is_some_and(|code| code.is_start);
+        event = cause.filter(|cause| is_start && state.step_number(*cause).is_some()).unwrap_or(event);
+        state.why_state.unfold(event);
+    });
+    run::go_to(app, event);
+    if app.state().step_number(event).is_none() {
+        run::select(app, None); // The diagram would show the event's vector clock and causal past.
+    }
+}
+
 /// Plays the steps from the first one, or stops that.
 pub(crate) fn play(app: &App) {
     let first = app.state().story().filter(|why| why.autoplay.is_none()).and_then(|why| why.events().first().copied());
@@ -140,22 +155,23 @@ fn resume(app: &App) {
     });
 }
 
-/// A story opens at the moment of its failure. A reader who stands at an earlier step, as after an edit, stays there.
-fn show_first(State { lab, why_state, .. }: &mut State) {
+/// A story opens at the moment of its failure, or beside JavaScript at the code that a fatal kill cut short.
+/// A reader who stands at an earlier step, as after an edit, stays there.
+fn show_first(state: &mut State) {
+    let shows_program = state.is_workbench() && state.editor.is_javascript;
+    let State { lab, why_state, .. } = state;
     why_state.set_shown(true);
-    let Some((why, sequence)) = why_state.why().and_then(|why| Some((why, why.sequence()?))) else { return };
+    let Some(why) = why_state.why() else { return };
     let from = lab.cursor();
-    let to = why.moment(lab);
+    let to = why.before_fatal_kill().filter(|_| shows_program).unwrap_or_else(|| why.moment(lab));
     if from.events >= why.at.events {
         lab.selection.take_if(|it| matches!(it, Selection::Event(_)));
         if from.events > to.events && !lab.moving() {
             why_state.rewound = Some(Rewound { from, hash: lab.session().hash(), to });
             lab.return_to(to);
         }
-    } else if let Some(index) = sequence.story.steps.iter().position(|step| Some(step.event) == from.latest())
-        && !sequence.in_view().contains(&index)
-    {
-        why_state.toggle_fold(sequence.owner(index));
+    } else if let Some(event) = from.latest() {
+        why_state.unfold(event);
     }
 }
 

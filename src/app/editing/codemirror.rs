@@ -1,8 +1,10 @@
 //! Loads the editor's bundle, and calls it (`www/editor/editor.js`). Editors are found by the id of their element.
 
-use super::script_words;
+use super::{offsets, script_words};
 use crate::app::browser;
-use js_sys::{Object, Reflect};
+use js_sys::{Array, Object, Reflect};
+use netsplit_script::Mistake;
+use netsplit_text::told;
 use std::cell::{Cell, OnceCell};
 use std::ops::Range;
 use wasm_bindgen::prelude::*;
@@ -17,6 +19,8 @@ extern "C" {
     pub(crate) fn attach(this: &Bundle, id: &str, host: &Element, page: &Object, text: &str, settings: &str);
     #[wasm_bindgen(method)]
     fn find(this: &Bundle, id: &str) -> Option<Editor>;
+    #[wasm_bindgen(method, js_name = syntaxError)]
+    fn syntax_error(this: &Bundle, text: &str) -> Option<Array>;
 
     pub(crate) type Editor;
     #[wasm_bindgen(method)]
@@ -50,16 +54,22 @@ pub(crate) struct Edit {
 }
 
 /// The functions that an editor calls. An exported struct would become part of the JavaScript API.
-pub(crate) fn page(on_edit: Callback<Edit>, on_gutter: Callback<u32>) -> Object {
+pub(crate) fn page(
+    on_edit: Callback<Edit>,
+    on_gutter: Callback<u32>,
+    describe: Callback<String, Option<String>>,
+) -> Object {
     let changed =
         Closure::<dyn Fn(String, bool)>::new(move |text, is_replaced| on_edit.emit(Edit { text, is_replaced }));
     let choose_line = Closure::<dyn Fn(u32)>::new(move |line| on_gutter.emit(line));
+    let describe_value = Closure::<dyn Fn(String) -> Option<String>>::new(move |name| describe.emit(name));
     let keywords = Closure::<dyn Fn(String) -> Vec<u32>>::new(|text: String| script_words::keywords(&text));
     let vocabulary = Closure::<dyn Fn(String) -> Vec<String>>::new(|text: String| script_words::vocabulary(&text));
     let page = Object::new();
     for (name, function) in [
         ("changed", changed.into_js_value()),
         ("chooseLine", choose_line.into_js_value()),
+        ("describeValue", describe_value.into_js_value()),
         ("keywords", keywords.into_js_value()),
         ("vocabulary", vocabulary.into_js_value()),
     ] {
@@ -88,6 +98,17 @@ pub(crate) async fn load() {
 /// The bundle, once it is loaded.
 pub(crate) fn bundle() -> Option<Bundle> {
     BUNDLE.with(|bundle| bundle.get().cloned())
+}
+
+/// The first syntax error of some JavaScript. Without the bundle, only running the code shows it.
+pub(crate) fn syntax_error(text: &str) -> Option<Mistake> {
+    let error = bundle()?.syntax_error(text)?;
+    let (units, message) = (error.get(0).as_f64()?, error.get(1).as_string()?);
+    let start = offsets::bytes_before(text, units as usize);
+    let end = text.ceil_char_boundary(start + 1);
+    Some(Mistake {
+        span: start as u32..end as u32, what: told!("Syntax error: {message}.", "语法错误：{message}。")
+    })
 }
 
 /// An editor that is in the page. A plain text area is none.

@@ -64,12 +64,16 @@ impl Diagnostic {
 /// The lines that ran, counted from 1.
 #[derive(Clone, Default, PartialEq, Serialize)]
 pub(crate) struct Marks {
-    /// Lightly tinted.
+    /// They have a bar in the gutter.
     pub handlers: Vec<RangeInclusive<u32>>,
+    /// Lightly tinted.
+    pub statements: Vec<u32>,
     /// Strongly marked, with a sign in the gutter.
     pub lines: Vec<u32>,
     /// Stands at the right of the first handler's first line, or else of the first line.
     pub label: String,
+    /// The line that has changed the value which somebody follows, and what stands at its right.
+    pub writer: Option<(u32, String)>,
     /// The line of an exception.
     pub thrown: Option<u32>,
     /// Any id, and a line. When this changes, the editor scrolls to the line.

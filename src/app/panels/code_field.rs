@@ -22,6 +22,9 @@ pub(super) struct CodeFieldProps {
     /// Gets the line whose number was clicked, from 1.
     #[prop_or_default]
     pub on_gutter: Callback<u32>,
+    /// Says what to show for the name under the pointer.
+    #[prop_or_default]
+    pub describe: Option<Callback<String, Option<String>>>,
     /// Gets a file that was dropped on the field.
     #[prop_or_default]
     pub on_file: Callback<File>,
@@ -102,10 +105,14 @@ fn page(app: App, latest: Rc<RefCell<CodeFieldProps>>) -> js_sys::Object {
         let props = props.clone();
         Callback::from(move |line| props().on_gutter.emit(line))
     };
+    let describe = {
+        let props = props.clone();
+        Callback::from(move |name| props().describe?.emit(name))
+    };
     let on_edit = Callback::from(move |edit: Edit| {
         let props = props();
         // If the page made the change, only the state of undo is news.
         if edit.text == props.current_text() { app.notify() } else { props.on_edit.emit(edit) }
     });
-    codemirror::page(on_edit, on_gutter)
+    codemirror::page(on_edit, on_gutter, describe)
 }

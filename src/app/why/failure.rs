@@ -121,6 +121,15 @@ impl Why {
         }
     }
 
+    /// If the only trigger is a kill, the moment after the last step in view in which its node ran code.
+    pub fn before_fatal_kill(&self) -> Option<Cursor> {
+        let steps = &self.story()?.steps;
+        let triggers: Vec<_> = steps.iter().filter(|step| step.is_trigger).collect();
+        let [kill] = triggers[..] else { return None };
+        let last = steps.iter().rfind(|it| it.event < kill.event && it.node == kill.node && it.line.is_some())?;
+        (kill.is_crash && !last.is_folded).then_some(Cursor { events: last.event.0 + 1, time: last.at })
+    }
+
     /// The nodes that have a conflicting value at the cursor, each with that value.
     pub fn conflicts(&self, cursor: Cursor, language: Language) -> Vec<(NodeId, String)> {
         let Some(story) = self.story().filter(|_| cursor.events <= self.at.events) else { return Vec::new() };
@@ -131,7 +140,8 @@ impl Why {
         for step in passed {
             let Some(node) = step.node else { continue };
             if step.is_conflict {
-                let place = step.changes.first().map(|change| change.place()).unwrap_or_default();
+                let is_disputed = !step.value.is_empty() || step.effects.first().is_some_and(|it| it.is_disputed);
+                let place = step.changes.first().filter(|_| is_disputed).map(|it| it.place()).unwrap_or_default();
                 marks.insert(node, first_short(&[&step.value, &place], language));
             } else if passed.len() < story.steps.len() || !story.conflicts.is_empty() {
                 marks.remove(&node);

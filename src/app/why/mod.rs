@@ -119,6 +119,15 @@ impl WhyState {
             why.opened.push(owner);
         }
     }
+    /// Opens the fold that an event's step is in, if there is one.
+    pub fn unfold(&mut self, event: EventId) {
+        let Some(sequence) = self.why.as_ref().and_then(Why::sequence) else { return };
+        if let Some(index) = sequence.story.steps.iter().position(|step| step.event == event)
+            && !sequence.in_view().contains(&index)
+        {
+            self.toggle_fold(sequence.owner(index));
+        }
+    }
     /// Notes whether the story has been on the screen.
     pub fn set_shown(&mut self, was_shown: bool) {
         if let Some(why) = &mut self.why {

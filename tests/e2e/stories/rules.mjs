@@ -5,6 +5,9 @@ import { Run } from "./run.mjs";
 import { at, equal, itemsOf, pathOf, plain, replaced, startsWith } from "./values.mjs";
 
 const NO_FAULTS = ["invoke", "restart", "resume", "mend", "heal", "honest"];
+/** In a run by hand, every message and timer waits for one of these. */
+const MOVES = ["deliver", "fire"];
+const MOST_CHANGES = 50;
 const CRASHES = ["crash", "wipe"];
 const json = JSON.stringify;
 
@@ -41,8 +44,10 @@ function* nothingComesFromNowhere({ steps }, run) {
     if (step.changes.length + Object.keys(step.reads).length === 0) continue;
     const before = run.before(event);
     const after = run.after(run.acting(event));
-    const olds = step.changes.filter((it) => plain(it.old) !== null).map((it) => [it.variable, it.old]);
-    for (const [place, value] of [...Object.entries(step.reads), ...olds]) {
+    // The run itself knows only what a program shows, and may show something else under a variable's name.
+    const known = step.changes.filter((it) => !run.isTopLevelVariable(it.variable));
+    const olds = known.filter((it) => plain(it.old) !== null).map((it) => [it.variable, it.old]);
+    for (const [place, value] of [...Object.entries(step.reads).filter(([place]) => !run.isTopLevelVariable(place)), ...olds]) {
       const fact = { path: [step.node, ...pathOf(place)], value: plain(value), step: step.number };
       const claim = `step ${step.number} has ${place} = ${json(value)}`;
       if (!equal(fact.value, at(before, pathOf(place)))) yield `${claim}, but the run has ${json(at(before, pathOf(place)))}`;
@@ -50,7 +55,7 @@ function* nothingComesFromNowhere({ steps }, run) {
       if (earlier) yield `${claim}, but since step ${earlier.step} ${earlier.path.join(".")} is ${json(earlier.value)}`;
       facts = learnt(facts, fact);
     }
-    for (const change of step.changes) {
+    for (const change of known) {
       const path = pathOf(change.variable);
       const value = at(after, path);
       const isTrue = change.gained
@@ -72,20 +77,17 @@ function learnt(facts, fact, isWhole = true) {
   return isWhole ? [...others, fact] : others;
 }
 
-/** 3. No step is idle. One that does nothing visible must be needed or decisive, or bring its node something new. */
-function* noStepIsIdle({ steps, messages }, run) {
-  const arrived = new Set();
-  for (const step of steps) {
-    const event = run.events[step.event];
-    const message = run.received(event);
-    const content = json([step.node, message?.from, message?.type, messages.find((it) => it.received === step.number)?.fields]);
-    const isNews = message && !arrived.has(content);
-    arrived.add(content);
-    if (isNews || event.fault || step.conflict || step.decisive || run.isTestClient(message?.from)) continue;
-    if (event.answers || run.sent(event).length > 0 || !equal(run.before(event), run.after(run.acting(event)))) continue;
-    const overtakes = (it) => it.from === message.from && it.to === message.to && it.nth >= message.nth && (it.event ?? Infinity) < step.event;
-    const mayMatter = run.isProgram ? message && run.messages.some(overtakes) : run.details(event).isNeeded;
-    if (!mayMatter) yield `step ${step.number} is idle: ${step.text}`;
+/** 3. No fault is folded, and no step of the contradiction. Nor is one of the last changes of a variable in dispute. */
+function* nothingImportantIsFolded({ steps, conflicts }, run) {
+  for (const step of steps.filter((it) => it.folded)) {
+    const faults = step.faults.map((it) => run.events[it.event].fault).filter((it) => !MOVES.includes(it));
+    if (faults.length > 0 || step.conflict || step.decisive || step.trigger) yield `step ${step.number} is folded: ${step.text}`;
+  }
+  for (const { node, variable } of conflicts.filter((it) => it.variable)) {
+    const changes = (step) => step.node === node && step.changes.some((it) => startsWith(pathOf(it.variable), pathOf(variable)));
+    for (const step of steps.filter(changes).slice(-MOST_CHANGES)) {
+      if (step.folded && run.events[step.event].kind !== "start") yield `step ${step.number} is folded, but changes ${variable}`;
+    }
   }
 }
 
@@ -118,7 +120,7 @@ function* linesHadTheEffect({ steps }, run) {
 
 function hadEffect(line, step, run) {
   const event = run.events[step.event];
-  const ran = run.details(event).text.match(new RegExp(`^ +line ${step.line.number} .*`, "m"))?.[0];
+  const ran = run.details(event).match(new RegExp(`^ +line ${step.line.number} .*`, "m"))?.[0];
   const code = step.line.text;
   const condition = line.match(/\bif (.*?) \{/)?.[1];
   if (!ran || (ran.includes(`\`${condition}\` is false`) && !line.split("} else")[1]?.includes(code))) return false;
@@ -175,7 +177,7 @@ function* eventsAreNamedByStep({ steps, contradiction, cause, decisive, trigger 
 /** A sentence without the contents of messages and a user's own words, where `#1` is no event. A range is written `[a…b)`. */
 const withoutContents = (text) => text.replace(/\[\w*…\w*\)/g, "").replace(/“.*?”|(?<=[\w?])\((?:[^()]|\((?:[^()]|\([^()]*\))*\))*\)/g, "");
 
-const RULES = [nothingIsMissing, nothingComesFromNowhere, noStepIsIdle, nothingUnlikeIsMerged, linesHadTheEffect, eventsAreNamedByStep];
+const RULES = [nothingIsMissing, nothingComesFromNowhere, nothingImportantIsFolded, nothingUnlikeIsMerged, linesHadTheEffect, eventsAreNamedByStep];
 
 /** Nothing if the run holds, as one does that only costs too much for a lab. */
 export function storyOf(link) {

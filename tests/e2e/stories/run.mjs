@@ -60,6 +60,11 @@ export class Run {
     return this.isProgram && /^c\d+$/.test(node);
   }
 
+  /** Whether a place is within a top-level variable of JavaScript. variables.spec.mjs tests their values. */
+  isTopLevelVariable(place) {
+    return this.isProgram && new RegExp(`^(let|const|var) .*\\b${place.match(/\w+/)}\\b`, "m").test(this.source);
+  }
+
   received(event) {
     return this.messages[event.message?.id];
   }
@@ -150,12 +155,9 @@ export class Run {
     return this.requests.filter(({ name }) => verdict?.includes(name)).map(({ invoked }) => invoked);
   }
 
-  /** Only the appendix of `why --all` has the lines that ran, and the needed events. crates/study/tests/why.rs tests those. */
+  /** Only the appendix of `why --all` has the lines that ran. */
   details({ event }) {
     this.#details ??= netsplit("why", "--all", this.link);
-    const found = this.#details.match(new RegExp(`^[> ]+#${event} .*\n(?: {9}.*\n)*`, "m"));
-    const others = this.#details.indexOf("\nthe story also has:");
-    const isNeeded = found !== null && /^it needed/m.test(this.#details) && (others < 0 || found.index < others);
-    return { isNeeded, text: found?.[0] ?? "" };
+    return this.#details.match(new RegExp(`^[> ]+#${event} .*\n(?: {9}.*\n)*`, "m"))?.[0] ?? "";
   }
 }

@@ -10,7 +10,7 @@ import { CompileFlags, QuickJS } from "quickjs-wasi";
 import { licences } from "./licences.mjs";
 
 /** A slash at the end tells a package from the module of Node.js. */
-const PACKAGES = ["assert/", "buffer/", "node-inspect-extracted", "path-browserify", "readable-stream/lib/stream.js"];
+const PACKAGES = ["acorn", "assert/", "buffer/", "node-inspect-extracted", "path-browserify", "readable-stream/lib/stream.js"];
 
 /** What packages get in place of their dependencies. */
 const SUBSTITUTES = {

@@ -1,10 +1,12 @@
-// Takes the place of main.js in a replay, and reports which of the node's code runs. `tracing/replay.rs` reads the reports from
-// standard error. Nothing here may look at the clock, draw a random number, or change the order of the node's callbacks.
+// Takes the place of main.js in a replay, and reports which of the node's code runs, and how its variables change.
+// `tracing/replay.rs` reads the reports from standard error. Nothing here may look at the clock, draw a random number, or
+// change the order of the node's callbacks.
 
 const system = require("./system.js");
 const EventEmitter = require("./events.js");
 const { frames, printedLines, extent, canAwait } = require("./stack.js");
 const timers = require("./timers.js");
+const readVariables = require("./variables.js");
 
 /** @typedef {import("./stack.js").Located} Located */
 /** @typedef {import("./stack.js").Frame} Frame */
@@ -25,6 +27,10 @@ let seen = [];
 const running = new Set();
 /** What anonymous functions are called. @type {WeakMap<Located, string>} */
 const names = new WeakMap();
+
+/** What the node's changed source calls. */
+const hooks = {};
+Object.defineProperty(globalThis, "$netsplit", { value: hooks });
 
 const look = () => (seen = frames(program.files));
 const isOwn = (/** @type {Frame} */ frame) => frame.file === program.main;
@@ -75,7 +81,8 @@ function reportCall(kind) {
 function watchOutput() {
   system.write = (fd, data, position) => {
     const text = fd <= 2 && typeof data === "string" ? data : "";
-    if (fd === 1) reportCall(text.includes('"in_reply_to":') ? "reply" : "send");
+    if (fd === 1 && text && !text.includes('"dest"')) reportCall("print");
+    else if (fd === 1) reportCall(text.includes('"in_reply_to":') ? "reply" : "send");
     else if (fd !== 2) reportCall("write");
     else if (text.startsWith("Uncaught ") && look().length === 0) report({ call: { kind: "throw", lines: printedLines(text, program.main) } });
     else reportCall(text.startsWith("netsplit:state ") ? "show" : "print");
@@ -97,7 +104,7 @@ function watchMessages() {
     for (const it of this.listeners(name)) enter("message", it, `on ${String(name)}`);
     return emit.call(this, name, ...args);
   };
-  const hooks = {
+  Object.assign(hooks, {
     /** @param {Function} on @returns {(type: string, handler: any) => void} */
     registering: (on) => (type, handler) => {
       const traced = (/** @type {unknown[]} */ ...args) => (enter("message", handler, `on ${type}`), handler(...args));
@@ -108,8 +115,7 @@ function watchMessages() {
       const callee = input && system.decode(input).includes(`"type":"${type}"`) && look().at(-1)?.callee;
       if (callee) reportHandler("message", callee, `on ${type}`);
     },
-  };
-  Object.defineProperty(globalThis, "$netsplit", { value: hooks });
+  });
   files[main] = files[main].replace(REGISTRATION, (head, type) => `${head}$netsplit.handling(\`${type}\`);`);
   if (files[LIBRARY]?.includes("export function on(type, handler)")) files[LIBRARY] += "\n;on = $netsplit.registering(on);";
 }
@@ -185,13 +191,53 @@ function watchPromises() {
   }
 }
 
-/** @param {typeof program} given */
-module.exports = (given) => {
+/**
+ * The last statement that names a changed variable, or a field that has changed in it. Or else the only one that can have changed it.
+ * @param {import("./instrument.js").Probe[]} statements @param {string} name @param {string} [before] @param {string} [after] As JSON.
+ */
+function writer(statements, name, before, after) {
+  const values = (json = "", field = "") => json.split(`"${field}":`).slice(1).map((rest) => rest.split(/[,}]/, 1)).join();
+  const known = statements.findLast(({ writes, field }) => writes.includes(name) || (field && values(before, field) !== values(after, field)));
+  const others = statements.filter(({ field }) => field === "");
+  return known ?? (others.length === 1 ? others[0] : undefined);
+}
+
+/**
+ * Reports the statements that have run and the variables that have changed, whenever the node waits or ends.
+ * @param {import("./instrument.js").Probe[]} probes
+ */
+function watchStatements(probes) {
+  const ran = new Float64Array(probes.length);
+  /** @type {[string, () => unknown][]} */
+  let getters = [];
+  /** What was last reported of each variable. @type {Map<string, string | undefined>} */
+  const known = new Map();
+  Object.assign(hooks, { ran, watch: (/** @type {typeof getters} */ given) => (getters = given) });
+  function reportStatements() {
+    const order = [];
+    for (let nth = 1; nth < ran.length; nth++) if (ran[nth] > 0) order.push(nth);
+    const statements = order.sort((one, other) => ran[one] - ran[other]).map((nth) => probes[nth]);
+    ran.fill(0);
+    const changed = readVariables(getters)?.filter(([name, json]) => known.get(name) !== json);
+    const variables = changed?.map(([name, json]) => ({ name, json, line: writer(statements, name, known.get(name), json)?.line }));
+    for (const [name, json] of changed ?? []) known.set(name, json);
+    const { line, guard } = statements.at(-1) ?? {};
+    report({ ran: { lines: statements.map((it) => it.line), guard: guard && { line, condition: guard }, variables } });
+  }
+  const { wait, exit } = system;
+  system.wait = (forInput, milliseconds) => (reportStatements(), wait(forInput, milliseconds));
+  system.exit = (code) => (reportStatements(), exit(code));
+}
+
+/** @param {[typeof program, import("./instrument.js").Instrumented | null]} given */
+module.exports = ([given, instrumented]) => {
   program = given;
+  if (instrumented) program.files[program.main] = instrumented.source;
   watchOutput();
   watchMessages();
   watchTimers();
   watchPromises();
+  if (instrumented) watchStatements(instrumented.probes);
   reportTopLevel();
   require("./main.js")(program);
 };

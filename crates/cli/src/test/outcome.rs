@@ -1,6 +1,7 @@
 //! What came of a test, as text and as JSON. Simulated runs and real ones are told alike.
 
 use super::stderr::StandardErrors;
+use crate::terminal;
 use netsplit_scenario::program::maelstrom::{self, Finding, Op, Quantiles, Record, Report, Statistics, Test};
 use netsplit_sim::Span;
 use netsplit_text::line;
@@ -208,6 +209,6 @@ impl Display for Outcome {
         for (purpose, command) in &self.next {
             writeln!(f, "{purpose}:\n  {command}")?;
         }
-        writeln!(f, "verdict: {}", line(&self.verdict()))
+        writeln!(f, "{}", terminal::verdict(self.holds(), &line(&self.verdict())))
     }
 }

@@ -57,7 +57,7 @@ fn step(session: &dyn Session, step: &StoryStep) -> Value {
         "event": step.event,
         "at": step.at.0,
         "node": name(session, step.node),
-        "text": step.text.en,
+        "text": step.text().en,
         "reads": Map::from_iter(step.reads.clone()),
         "changes": Value::from_iter(step.changes.iter().map(change)),
         "faults": faults,

@@ -1,24 +1,27 @@
 //! `netsplit why`: explains a failure or a field's value, and lists the events that it depends on.
 
 mod json;
+mod story;
+
+pub use story::{print_story, print_text};
 
 use crate::args::{StoryFormat, WhyArgs};
 use crate::input::{self, Input, InputError};
 use crate::play::{end, to_the_end};
+use crate::terminal::Style;
 use crate::{CommandError, ExitStatus};
 use netsplit_exchange::internal::Sequence;
 use netsplit_scenario::Session;
-use netsplit_scenario::internal::NO_MISTAKES;
 use netsplit_sim::{EventId, InterventionKind, NodeId, Time};
-use netsplit_study::internal::{Conclusion, Story, StoryStep, all_needed, story_of, unknown_verdict};
+use netsplit_study::internal::{Conclusion, all_needed, explain_with_progress, story_of, unknown_verdict};
 use netsplit_study::why::{
-    Answer, Asked, Chain, DEADLOCK, Explanation, Failure, Needs, StateField, Step, WriteSearch, explain, steps,
+    Answer, Asked, Chain, DEADLOCK, Explanation, Failure, Needs, StateField, Step, WriteSearch, steps,
 };
 use netsplit_text::line;
 use netsplit_text::words::Misspelt;
 use std::io::Write;
 
-const LEGEND: &str = "! is in the contradiction, > loses or makes its value, * is a trigger. `--steps N` opens folds, `--all` adds details";
+const LEGEND: &str = "! is in the contradiction, > is where a bug acts or a value is lost, * is a trigger. `--all` opens the folds, and adds details";
 const NO_EVENTS: &str = "no set of events is enough: the cause is timing, or a message that never arrived";
 
 /// Says why, in causal order.
@@ -42,24 +45,30 @@ fn of_failure(
     out: &mut impl Write,
 ) -> Result<(), CommandError> {
     let (failure, others) = failure(session, how.violation.as_deref().unwrap_or_default())?;
-    let explanation = explain(session, &failure, if how.all { usize::MAX } else { how.steps });
+    let explanation = explained(session, &failure, how);
     if how.json || how.to.is_some() {
         return Ok(export(session, how, &explanation, out)?);
     }
     print_story(session, story_of(&explanation), Some(input), out)?;
-    match failure.name {
-        DEADLOCK => write!(out, "the run ends in a deadlock at {}", failure.event)?,
-        name if unknown_verdict(session).is_some_and(|it| it.name == name) => write!(out, "{name} has no verdict")?,
-        name => write!(out, "{} is violated at {}", line(name), failure.event)?,
-    }
+    let end = match failure.name {
+        DEADLOCK => format!("the run ends in a deadlock at {}", failure.event),
+        name if unknown_verdict(session).is_some_and(|it| it.name == name) => format!("{name} has no verdict"),
+        name => format!("{name} is violated at {}", failure.event),
+    };
+    print_text(&end, Some(Style::Bad), out)?;
     match how.all {
         true => print_all(session, &failure, &explanation, out)?,
-        false => writeln!(out, "\n{LEGEND}")?,
+        false => print_text(LEGEND, Some(Style::Faint), out)?,
     }
     if !others.is_empty() {
-        writeln!(out, "also violated: {}. `--violation NAME` explains one", line(&others.join(", ")))?;
+        print_text(&format!("also violated: {}. `--violation NAME` explains one", others.join(", ")), None, out)?;
     }
     Ok(())
+}
+
+/// With as many steps in view as `--all` and `--steps` ask for.
+pub fn explained(session: &mut dyn Session, failure: &Failure, how: &WhyArgs) -> Explanation {
+    explain_with_progress(session, failure, if how.all { Some(usize::MAX) } else { how.steps }, &mut |_| {})
 }
 
 /// Writes a story as `--to` or else `--json` asks.
@@ -99,52 +108,13 @@ fn failure(session: &dyn Session, wanted: &str) -> Result<(Failure, Vec<&'static
     Ok((failure?, Vec::new()))
 }
 
-/// Prints the contradiction and the steps. A recording has no `input`.
-pub fn print_story(
-    session: &dyn Session,
-    story: &Story,
-    input: Option<&Input>,
-    out: &mut impl Write,
-) -> std::io::Result<()> {
-    let values = Sequence { story, names: session.names(), is_chinese: false, opened: &[] }.values();
-    let contradiction = match input.and_then(|input| input.mistake_in_file(session)) {
-        Some((_, node, place)) if story.name == NO_MISTAKES => format!("{node} fails in {place}."),
-        _ => story.contradiction.en.clone(),
-    };
-    print_sentences([&contradiction, &values, &story.cause.en], out)?;
-    writeln!(out)?;
-    let place = |step: &StoryStep| format!("{} {}ms", step.event, step.at.0 / 1_000_000);
-    let width = story.steps.iter().map(|step| place(step).len()).max().unwrap_or(0);
-    for (index, step) in story.steps.iter().enumerate().filter(|(_, step)| !step.is_folded) {
-        let marks = [(step.is_decisive, '>'), (step.is_trigger, '*'), (step.is_conflict, '!')];
-        let mark = marks.into_iter().find(|(applies, _)| *applies).map_or(' ', |(_, mark)| mark);
-        let fold = story.fold_text(index).map(|fold| format!(" [{}]", fold.en)).unwrap_or_default();
-        let text = line(&format!("{}{fold}{}", step.text.en, code(step))).to_string();
-        writeln!(out, "{mark}{:>3}  {:width$}  {text}", step.number, place(step))?;
-    }
-    writeln!(out)?;
-    print_sentences([&story.origin.en, &story.trigger.en, &story.left_out.en], out)
-}
-
-fn print_sentences(texts: [&String; 3], out: &mut impl Write) -> std::io::Result<()> {
-    texts.into_iter().filter(|text| !text.is_empty()).try_for_each(|text| writeln!(out, "{}", line(text)))
-}
-
-/// A step's function and line, as a comment.
-fn code(step: &StoryStep) -> String {
-    let mut parts = vec![step.handler.en.clone()];
-    parts.extend(step.line.as_ref().map(|(number, text)| format!("line {number}: {text}")));
-    parts.retain(|part| !part.is_empty());
-    if parts.is_empty() { String::new() } else { format!("  // {}", parts.join("; ")) }
-}
-
 fn print_all(
     session: &dyn Session,
     failure: &Failure,
     explanation: &Explanation,
     out: &mut impl Write,
 ) -> std::io::Result<()> {
-    writeln!(out, "\n\nthe evidence:")?;
+    writeln!(out, "\nthe evidence:")?;
     explanation.evidence.iter().try_for_each(|sentence| writeln!(out, "  {}", line(&sentence.text.en)))?;
     out.flush()?;
     let (needed, all) = all_needed(session, failure, explanation);
@@ -198,6 +168,10 @@ fn of_field(
     }
     writeln!(out, "the events that wrote it, and what triggered them:")?;
     tell(session, &chain.links.iter().map(|link| link.event).collect::<Vec<_>>(), out)?;
+    if !how.all {
+        return Ok(print_text("`--all` also searches for the events that this write needed", Some(Style::Faint), out)?);
+    }
+    out.flush()?;
     let Ok(answer) = Needs::new(session, asked).and_then(Needs::run) else { return Ok(writeln!(out, "{NO_EVENTS}")?) };
     writeln!(out, "{}", counted(&answer))?;
     Ok(tell(session, &answer.events, out)?)

@@ -23,6 +23,7 @@ mod scripts;
 mod search_limits;
 mod searches;
 mod serving;
+mod stories;
 #[path = "../../../maelstrom/tests/programs/built.rs"]
 mod switches;
 mod teaching;

@@ -153,6 +153,16 @@ fn a_node_that_panics_is_named_with_its_last_words() {
 }
 
 #[test]
+fn the_story_of_a_panic_has_its_text_and_place() {
+    let failed = result(&node("panics-told.wasm", "echo panic"), "-w echo --node-count 1 --time-limit 3");
+    let story = out(&run(&["why", failed["saved"].as_str().unwrap()]));
+    assert!(
+        story.starts_with("n0 panics at main.rs:") && story.contains("“the third request is one too many”"),
+        "{story}"
+    );
+}
+
+#[test]
 fn the_instruction_limit_is_named_and_travels_with_the_run() {
     let (bin, options) = (node("limit.wasm", "echo loop"), "-w echo --node-count 1 --time-limit 3");
     let stopped = result(&bin, &format!("{options} --instruction-limit 3e6"));

@@ -90,14 +90,17 @@ fn a_story_follows_the_recording_in_real_time_and_claims_no_cause() {
     let expected = [
         "The network is partitioned into n0 | n1.",
         "n0 gets broadcast(message: 7) from c0: answers broadcast_ok.",
-        "n0 sends share(value: 7) to n1 (lost).",
+        "n0: sends share(value: 7) to n1 (lost).",
         "n1 gets read from c1: answers read_ok(messages: []).",
     ];
     assert_eq!(steps, expected);
     assert_eq!(story["steps"][0]["faults"][0]["kind"], "partition");
     assert_eq!(story["steps"][2]["decisive"], true);
     let all = out(&run(&["why", &path, "--all"]));
-    assert!(all.contains(expected[2]) && !all.contains("trigger") && !all.contains("needed"), "{all}");
+    assert!(
+        all.contains("sends share(value: 7) to n1 (lost)") && !all.contains("trigger") && !all.contains("needed"),
+        "{all}"
+    );
     assert!(out(&run(&["why", &path, "--to", "mermaid"])).contains("share"));
 }
 

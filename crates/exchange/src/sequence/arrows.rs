@@ -90,19 +90,32 @@ fn lines<'a>(sequence: &'a Sequence, columns: &Columns, rows: &[Row]) -> Vec<Lin
                     (y, y, &[-1.0])
                 }
                 Some(sent) if sent.index < index => (sent.y, row.y, &[-1.0, 1.0]),
-                Some(_) => (row.y, row.y + SLOPE, &[1.0]),
+                Some(_) => (row.y, arrival(sequence, arrow, rows).unwrap_or(row.y + SLOPE), &[1.0]),
                 None => (row.y - SLOPE, row.y, &[-1.0]),
             };
             let (from, mut to) = (columns.x(arrow.from), columns.x(arrow.to));
             if arrow.from == arrow.to {
                 start = start.min(end - LABEL_HEIGHT);
-            } else if arrow.is_lost {
+            } else if arrow.is_lost || is_under_way(arrow, index, columns) {
                 to -= (to - from).signum() * columns.gap() * LOST_BEFORE;
             }
             lines.push(Line { arrow, start: (from, start), end: (to, end), row: index, sides });
         }
     }
     lines
+}
+
+/// The height at which a message ends that no step in view receives: at its fold, or below all steps if it is still in flight.
+fn arrival(sequence: &Sequence, arrow: &Arrow, rows: &[Row]) -> Option<f64> {
+    match arrow.received {
+        Some(index) => rows.iter().find(|row| row.index == sequence.owner(index)).map(|row| row.top),
+        None => rows.last().filter(|_| arrow.is_in_flight).map(|row| row.bottom - SLOPE),
+    }
+}
+
+/// Whether an arrow must end before its receiver, because the message has not arrived by then.
+fn is_under_way(arrow: &Arrow, row: usize, columns: &Columns) -> bool {
+    arrow.is_in_flight || columns.is_narrow && arrow.received.is_some_and(|index| index > row)
 }
 
 impl Line<'_> {

@@ -6,8 +6,9 @@ use super::{Sequence, SequenceDrawing};
 use netsplit_plot::{Anchor, Shape};
 use netsplit_sim::NodeId;
 
-/// The room for the numbers of the steps.
-pub(super) const NUMBERS: f64 = 30.0;
+/// The room for the numbers of the steps up to 99, and for each further digit.
+const NUMBERS: f64 = 30.0;
+const DIGIT: f64 = 8.0;
 /// The room for numbers, tags and folds, left of the columns of a wide diagram.
 const MARGIN: f64 = 84.0;
 /// The room around the sentences.
@@ -22,6 +23,8 @@ const USUAL_SENTENCE: f64 = 420.0;
 /// Where things stand from left to right.
 pub(super) struct Columns {
     pub nodes: Vec<NodeId>,
+    /// Where the room for the numbers ends.
+    pub numbers: f64,
     /// The edges of all columns together.
     pub left: f64,
     pub right: f64,
@@ -38,11 +41,21 @@ impl Columns {
         // Labels and values need the room of a few columns, even if there are only two.
         let names = nodes.iter().map(|node| Font::Strong.width(sequence.name(*node)));
         let least = (count * names.fold(NARROWEST_COLUMN, f64::max)).max(5.0 * NARROWEST_COLUMN);
-        let is_narrow = width - MARGIN - least < NARROWEST_SENTENCE;
-        let room = (width - MARGIN - USUAL_SENTENCE.max(width * 0.48)).min(count * WIDEST_COLUMN).max(least);
-        let right = if is_narrow { width - PADDING } else { MARGIN + room };
-        let (left, sentence_left) = if is_narrow { (PADDING, NUMBERS) } else { (MARGIN, right + PADDING) };
-        Columns { nodes, left, right, is_narrow, sentence_left, sentence_width: width - PADDING - sentence_left }
+        let further_digits = DIGIT * f64::from(sequence.story.steps.len().max(10).ilog10() - 1);
+        let (numbers, margin) = (NUMBERS + further_digits, MARGIN + further_digits);
+        let is_narrow = width - margin - least < NARROWEST_SENTENCE;
+        let room = (width - margin - USUAL_SENTENCE.max(width * 0.48)).min(count * WIDEST_COLUMN).max(least);
+        let right = if is_narrow { width - PADDING } else { margin + room };
+        let (left, sentence_left) = if is_narrow { (PADDING, numbers) } else { (margin, right + PADDING) };
+        Columns {
+            nodes,
+            numbers,
+            left,
+            right,
+            is_narrow,
+            sentence_left,
+            sentence_width: width - PADDING - sentence_left,
+        }
     }
 
     /// The distance between two columns.

@@ -28,7 +28,7 @@ impl Sequence<'_> {
     }
 
     pub(super) fn is_in_view(self, index: usize) -> bool {
-        !self.story.steps[index].is_folded || self.opened.contains(&self.owner(index))
+        !self.story.steps[index].is_folded || !self.opened.is_empty() && self.opened.contains(&self.owner(index))
     }
 
     /// The fold whose label a row has. An open fold has it in its first row, so that it stays under the pointer.

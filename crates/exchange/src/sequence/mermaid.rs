@@ -35,7 +35,7 @@ impl Sequence<'_> {
             lines.push(note(
                 &over,
                 &[
-                    format!("{}. {tags}{}", step.number, self.say(&step.text)),
+                    format!("{}. {tags}{}", step.number, self.say(&step.text())),
                     step.value.clone(),
                     self.say(&step.handler),
                     code,
@@ -53,7 +53,11 @@ impl Sequence<'_> {
     }
 
     fn message(self, arrow: &Arrow) -> String {
-        let line = if arrow.is_lost { "--x" } else { "->>" };
+        let line = match arrow {
+            Arrow { is_lost: true, .. } => "--x",
+            Arrow { is_in_flight: true, .. } => "--)",
+            _ => "->>",
+        };
         format!("p{}{line}p{}: {}", arrow.from.0, arrow.to.0, escaped(&self.label_in_row(arrow)))
     }
 }

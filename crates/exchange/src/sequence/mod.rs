@@ -75,7 +75,7 @@ impl Sequence<'_> {
     /// All that the row of a step shows, for people who do not see it.
     pub fn describe(self, index: usize) -> String {
         let step = &self.story.steps[index];
-        let mut parts = vec![format!("{}. {}", step.number, self.say(&step.text)), step.value.clone()];
+        let mut parts = vec![format!("{}. {}", step.number, self.say(&step.text())), step.value.clone()];
         parts.extend(self.arrows_at(index).map(|arrow| {
             let (label, from, to) = (self.label_in_row(arrow), self.name(arrow.from), self.name(arrow.to));
             self.say(&told!("{label} from {from} to {to}", "{from} 发给 {to} 的 {label}"))
@@ -160,8 +160,12 @@ impl Sequence<'_> {
 
     /// An arrow's whole label, and one with only the message's type.
     fn labels(self, arrow: &Arrow) -> [String; 2] {
-        let lost = if arrow.is_lost { self.say(&told!("lost: ", "丢失：")) } else { String::new() };
-        [format!("{lost}{}", self.say(&arrow.label)), format!("{lost}{}", arrow.kind)]
+        let fate = match arrow {
+            Arrow { is_lost: true, .. } => self.say(&told!("lost: ", "丢失：")),
+            Arrow { is_in_flight: true, .. } => self.say(&told!("on its way: ", "在途：")),
+            _ => String::new(),
+        };
+        [format!("{fate}{}", self.say(&arrow.label)), format!("{fate}{}", arrow.kind)]
     }
 
     /// An arrow within one row cannot show that other steps came while it was in flight, so its label says so.

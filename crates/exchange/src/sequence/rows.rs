@@ -1,7 +1,7 @@
 //! The row of a step: its number, its mark on a column, the changed value, the sentence and the line of code.
 
 use super::Sequence;
-use super::columns::{Columns, NUMBERS};
+use super::columns::Columns;
 use super::folds::Fold;
 use super::shapes::{Rect, down, partition, path, text};
 use super::text::Font;
@@ -33,7 +33,7 @@ pub(super) struct Row<'a> {
     /// A narrow row has them among its lines.
     tags: Lines,
     number_y: f64,
-    top: f64,
+    pub top: f64,
     pub bottom: f64,
     /// The height of its mark.
     pub y: f64,
@@ -98,9 +98,13 @@ fn lines(sequence: Sequence, step: &StoryStep, width: f64, is_expanded: bool) ->
         lines.extend(font.wrapped(&text, width).into_iter().map(|line| (class, line)));
     };
     let class = if step.is_conflict { "seq-conflict" } else { "" };
-    add(class, Font::Sentence, sequence.say(if is_expanded { &step.text } else { &step.summary }));
+    add(class, Font::Sentence, sequence.say(if is_expanded { &step.heading } else { &step.summary }));
     let code = step.line.as_ref().map(|line| sequence.code(line)).unwrap_or_default();
     if is_expanded {
+        for effect in &step.effects {
+            let class = if effect.is_disputed { "seq-conflict" } else { "" };
+            add(class, Font::Sentence, format!("· {}", sequence.say(&effect.text)));
+        }
         add("seq-small seq-handler", Font::Label, sequence.say(&step.handler));
         add("seq-code seq-muted", Font::Code, code);
     } else if step.is_decisive {
@@ -184,11 +188,16 @@ impl Row<'_> {
 
     pub fn shapes(&self, columns: &Columns) -> Vec<Shape> {
         let line_y = |nth: usize| self.text_top + (nth as f64 + 0.5) * LINE;
-        let number = text("seq-small seq-strong", (16.0, self.number_y), Anchor::Middle, &self.step.number.to_string());
+        let number = text(
+            "seq-small seq-strong",
+            (columns.numbers / 2.0 + 1.0, self.number_y),
+            Anchor::Middle,
+            &self.step.number.to_string(),
+        );
         let mut shapes = vec![number];
         shapes.extend(self.mark(columns));
         for (nth, (class, word)) in self.tags.iter().enumerate() {
-            shapes.push(text(class, (NUMBERS - 2.0, self.number_y + nth as f64 * LINE), Anchor::Start, word));
+            shapes.push(text(class, (columns.numbers - 2.0, self.number_y + nth as f64 * LINE), Anchor::Start, word));
         }
         if let Some((rect, words)) = &self.value {
             let (background, class) = match self.step.is_conflict {

@@ -13,7 +13,8 @@ fn story(words: &str) -> Story {
         faults: Vec::new(),
         event: EventId(node.into()),
         node: Some(NodeId(node)),
-        text: told!("{words}", "{words}"),
+        heading: told!("{words}", "{words}"),
+        effects: Vec::new(),
         summary: told!("{words}", "{words}"),
         value: String::new(),
         handler: Bilingual::default(),
@@ -24,6 +25,7 @@ fn story(words: &str) -> Story {
         is_decisive: node == 1,
         is_trigger: node == 0,
         is_folded: false,
+        is_repetition: false,
     };
     let arrow = |from: u16, received: Option<usize>| Arrow {
         from: NodeId(from),
@@ -35,6 +37,7 @@ fn story(words: &str) -> Story {
         fields: serde_json::Value::Null,
         label: told!("{words}", "{words}"),
         is_lost: received.is_none(),
+        is_in_flight: false,
     };
     let (steps, arrows) = (vec![step(0), step(1), step(2)], vec![arrow(0, Some(2)), arrow(1, None)]);
     Story { contradiction: told!("{words}", "{words}"), steps, arrows, ..Story::default() }
@@ -64,6 +67,21 @@ fn a_partition_its_repair_a_crash_and_a_loss_have_different_marks() {
     for class in ["seq-partition", "seq-network", "seq-down", "seq-cross"] {
         assert_eq!(shapes.iter().filter(|shape| shape.class == class).count(), 1, "{class}");
     }
+}
+
+#[test]
+fn a_message_that_is_overtaken_ends_below_the_one_that_arrives_and_before_its_node() {
+    let mut story = story("vote");
+    story.arrows[0] = Arrow { received: None, is_in_flight: true, ..story.arrows[0].clone() };
+    story.arrows[1] = Arrow { from: NodeId(0), received: Some(2), is_lost: false, ..story.arrows[1].clone() };
+    let shapes = with_folds(&story, &[], |it| it.draw(1000.0, &|_| false)).shapes;
+    let mut ends = Vec::new();
+    for shape in shapes.iter().filter(|shape| shape.class == "seq-arrow") {
+        let Outline::Path(path) = &shape.outline else { panic!("an arrow is a path") };
+        ends.push(path.rsplit(' ').take(2).map(|it| it.parse::<f64>().unwrap()).collect::<Vec<_>>());
+    }
+    assert!(ends[0][0] > ends[1][0] && ends[0][1] != ends[1][1], "{ends:?}");
+    assert!(with_folds(&story, &[], |it| it.mermaid()).contains("--)p2: on its way: vote"));
 }
 
 #[test]

@@ -57,6 +57,8 @@ pub(crate) struct Module {
     /// Nothing without an interpreter.
     pub loaded: Option<Arc<dyn Loaded>>,
     pub executions: AtomicU64,
+    /// The main file of JavaScript with probes, as JSON. All replays share it, because parsing is slow in QuickJS.
+    pub instrumented: OnceLock<String>,
     names_home: OnceLock<bool>,
 }
 
@@ -118,8 +120,8 @@ pub fn add_program(bytes: Arc<[u8]>) -> Result<Digest, Refusal> {
     if module(digest).is_none_or(|known| known.loaded.is_none() && is_installed()) {
         let runtime = RUNTIME.get().filter(|_| javascript::is_bundle(&bytes));
         let loaded = if runtime.is_some() { runtime.cloned() } else { load(&bytes)? };
-        let (executions, names_home) = Default::default();
-        modules().insert(digest, Arc::new(Module { digest, bytes, loaded, executions, names_home }));
+        let (executions, instrumented, names_home) = Default::default();
+        modules().insert(digest, Arc::new(Module { digest, bytes, loaded, executions, instrumented, names_home }));
     }
     Ok(digest)
 }

@@ -44,6 +44,8 @@ const SPARE_INSTANCES: usize = 8;
 /// The instructions of a replay's step, whatever the run's limit. A worker cannot be interrupted within a step, so an endless
 /// loop must end soon.
 const REPLAY_FUEL: u64 = 500_000_000;
+/// Adding probes takes about 100,000 instructions for each character, and `instrument.js` takes at most 40,000 of them.
+const INSTRUMENT_FUEL: u64 = 8_000_000_000;
 
 thread_local! {
     /// The live instances, each with the key of its inputs so far. The first has been idle longest.
@@ -117,7 +119,7 @@ impl Execution {
                 }
                 _ => reasons::stopped(stop),
             };
-            let reaction = Arc::new(Reaction::of(output, journal, instructions, &deployment.test, explain));
+            let reaction = Arc::new(Reaction::of(output, journal, instructions, deployment, explain));
             memo::keep(self.memo_key(), &reaction);
             Some(reaction)
         })
@@ -137,7 +139,7 @@ impl Execution {
     fn start_replay(&self, deployment: &Deployment, entry: Entry) -> Option<Box<dyn Instance>> {
         let loaded = deployment.module.loaded.as_ref().filter(|_| deployment.module.is_javascript())?;
         let mut boot = self.boot(deployment, entry);
-        boot.limits.fuel = REPLAY_FUEL;
+        boot.limits.fuel = if matches!(entry, Entry::Instrument) { INSTRUMENT_FUEL } else { REPLAY_FUEL };
         Some(loaded.start(boot))
     }
 

@@ -1,9 +1,10 @@
 //! What a program did in one step, with its lines read as messages.
 
 use super::effects::{self, Fsync, Progress};
+use crate::deployment::Deployment;
 use crate::letter::Envelope;
 use crate::reasons;
-use netsplit_maelstrom::{Message, Test};
+use netsplit_maelstrom::Message;
 use netsplit_sim::digest::digest;
 use netsplit_sim::{Bilingual, Localise};
 use netsplit_wasi_types::internal::Journal;
@@ -20,6 +21,9 @@ const OVERHEAD: usize = 96;
 pub(crate) struct Reaction {
     pub messages: Vec<Envelope>,
     pub stderr: Vec<Arc<str>>,
+    /// Whether that ends with lines of standard output, which a lab has tolerated.
+    #[serde(default)]
+    pub has_logged_to_stdout: bool,
     /// When the program wants to be woken, in nanoseconds on its monotonic clock.
     pub wake_at: Option<u64>,
     pub changes: Arc<[DiskChange]>,
@@ -71,7 +75,7 @@ impl Reaction {
         output: Output,
         journal: Journal,
         instructions: u64,
-        test: &Test,
+        Deployment { test, launch, .. }: &Deployment,
         explain: impl FnOnce(&netsplit_wasi_types::Stop, &[String]) -> Bilingual,
     ) -> Reaction {
         let change = |change: &DiskChange| match change {
@@ -87,12 +91,18 @@ impl Reaction {
         let mut stop = output.stop.map(|stop| Stop::new(explain(&stop, &output.stderr), stop.stderr));
         let mut messages = Vec::new();
         let mut message_lines = Vec::new();
+        let mut stderr: Vec<Arc<str>> = output.stderr.into_iter().map(Arc::from).collect();
+        let mut has_logged_to_stdout = false;
         for (index, line) in output.stdout.iter().enumerate() {
             match Message::parse(line.as_bytes(), test) {
                 Ok(None) => {}
                 Ok(Some(message)) => {
                     messages.push(Envelope::new(message));
                     message_lines.push(index);
+                }
+                Err(_) if launch.tolerates_logs && !is_meant_as_message(line) => {
+                    stderr.push(line.as_str().into());
+                    has_logged_to_stdout = true;
                 }
                 Err(why) => {
                     stop.get_or_insert_with(|| Stop::new(reasons::no_message(&why.localise()), Vec::new()));
@@ -101,10 +111,10 @@ impl Reaction {
             }
         }
         let (effects, syncs) = effects::divide(journal.calls, &message_lines, &output.disk);
-        let stderr = output.stderr.into_iter().map(Arc::from).collect();
         Reaction {
             messages,
             stderr,
+            has_logged_to_stdout,
             wake_at: output.wake_at,
             changes: output.disk.into(),
             syncs,
@@ -116,6 +126,11 @@ impl Reaction {
             instructions,
         }
     }
+}
+
+/// A message with a mistake must stop its node, or it would only seem to be lost.
+fn is_meant_as_message(line: &str) -> bool {
+    line.starts_with('{') && (line.contains("\"dest\"") || line.contains("\"body\""))
 }
 
 #[cfg(test)]

@@ -202,14 +202,14 @@ impl Judge {
                 let is_small = ghosts.iter().all(|ghost| u64::from(ghost.weight()) <= SMALL_GHOST.max(check.steps));
                 let (before, mut cost) = (is_small.then(|| ghosts.clone()), Cost::default());
                 let observer = Observer::new(scene, deployment, &self.disks, calm).with_steady(steady);
-                match observer.check(program, invariant, ghosts, &mut cost) {
+                match observer.check(design, invariant, ghosts, &mut cost) {
                     Outcome::Holds(inputs) => {
                         check.fails_since = None;
                         if before.as_ref() == Some(ghosts) {
                             check.held = inputs.held(scene, ghosts.clone(), cost).map(Arc::new);
                         }
                     }
-                    Outcome::Fails(violation, kinds, read, ghosts) => {
+                    Outcome::Fails(violation, kinds, read, failure) => {
                         let since = *check.fails_since.get_or_insert(now);
                         let is_late = |deadline: &Deadline| {
                             let awaits_request = !program.requests.is_empty() && scene.history.operations().is_empty();
@@ -217,7 +217,7 @@ impl Judge {
                                 || deadline.has_passed(scene, since, &self.healed)
                         };
                         if check.deadline.as_ref().is_none_or(is_late) {
-                            self.failed.push(Arc::new(Reads::of(scene, design, invariant, read, ghosts, kinds)));
+                            self.failed.push(Arc::new(Reads::of(scene, design, invariant, read, failure, kinds)));
                             found.push(Err(violation));
                         }
                     }

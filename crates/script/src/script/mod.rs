@@ -29,6 +29,7 @@ pub mod internal {
     pub use crate::Value;
     pub use crate::exam::{Domain, ExamRequest, computes_with, mentions, recovery, requests};
     pub use crate::flow::{Effect, Flow, Output, Source, flow};
+    pub use crate::machine::evidence::ReadItem;
     pub use crate::node::ABANDONED;
     pub use crate::parameter::{NodeParameter, node_parameters};
 }

@@ -4,11 +4,12 @@ use super::durable::Disks;
 use super::inputs::{Inputs, Read};
 use super::reads::EvidenceKind;
 use crate::cost::Cost;
+use crate::machine::evidence::AtFailure;
 use crate::machine::{Act, Host, Machine, State};
 use crate::node::{Deployment, list_of};
 use crate::program::{Invariant, Known};
 use crate::read::DURABLE;
-use crate::{Answer, Mistake, Program, Request, Script, Value, Wrong};
+use crate::{Answer, Design, Mistake, Request, Script, Value, Wrong};
 use netsplit_sim::ordered::Map;
 use netsplit_sim::{EventId, Evidence, NodeId, Operation, Scene, Span, Violation, told};
 use netsplit_text::internal::SharedSort;
@@ -32,8 +33,8 @@ pub(super) struct Observer<'a, 's> {
 /// How a run of an invariant ended.
 pub(super) enum Outcome {
     Holds(Inputs),
-    /// With the kinds of its evidence, the variables that decided it, and the ghost variables at that moment.
-    Fails(Violation, Vec<EvidenceKind>, Vec<Read>, Vec<Value>),
+    /// With the kinds of its evidence, the variables that decided it, and what it knew at that moment.
+    Fails(Violation, Vec<EvidenceKind>, Vec<Read>, AtFailure),
     Mistaken(Box<Mistake>),
 }
 
@@ -56,13 +57,16 @@ impl<'a, 's> Observer<'a, 's> {
         Observer { steady, ..self }
     }
 
-    pub fn check(mut self, program: &Program, invariant: &Invariant, ghosts: &mut [Value], cost: &mut Cost) -> Outcome {
+    pub fn check(mut self, design: &Design, invariant: &Invariant, ghosts: &mut [Value], cost: &mut Cost) -> Outcome {
+        let is_safety = design.eventually.iter().all(|(name, _)| *name != invariant.name);
         let state = State { ghosts, ..State::default() };
         let names = &self.deployment.names;
-        let mut machine = Machine::new(program, state, &mut self).naming(names);
+        let mut machine = Machine::new(&design.program, state, &mut self).naming(names);
+        // An `eventually` fails at many events before it is violated.
+        machine.finds_items = is_safety;
         let done = machine.run(&invariant.handler, []);
         *cost += machine.cost();
-        let ghosts = machine.ghosts_at_failure.take().unwrap_or_default();
+        let failure = machine.failure.take().unwrap_or_default();
         cost.steps += self.running.get().map_or(0, |_| self.scene.world.size() as u64);
         if let Some((why, nodes, read)) = self.failed {
             let here = self.scene.node.filter(|here| read.is_empty() || read.iter().any(|(node, ..)| node == here));
@@ -83,7 +87,7 @@ impl<'a, 's> Observer<'a, 's> {
             }
             pieces.shared_sort_by_key(|(piece, _)| piece.event);
             let (evidence, kinds) = pieces.into_iter().unzip();
-            return Outcome::Fails(Violation { invariant: invariant.name, event, evidence }, kinds, read, ghosts);
+            return Outcome::Fails(Violation { invariant: invariant.name, event, evidence }, kinds, read, failure);
         }
         done.map_or_else(Outcome::Mistaken, |_| Outcome::Holds(self.inputs.take()))
     }

@@ -2,6 +2,7 @@
 
 use super::Judge;
 use super::inputs::Read;
+use crate::machine::evidence::{AtFailure, ReadItem};
 use crate::program::{Block, Deed, Invariant, Variable};
 use crate::{Design, Script, Value};
 use netsplit_common::any::AnyRecording;
@@ -14,8 +15,10 @@ pub struct Reads {
     invariant: &'static str,
     /// The variables of nodes with their values, in the order in which it last read them.
     pub variables: Vec<(NodeId, &'static str, Value)>,
-    /// The ghost variables that it names, with their values.
+    /// The ghost variables that it may have read, with their values.
     pub ghosts: Vec<(&'static str, Value)>,
+    /// What the conditions around its `fail` have read of both, the innermost first.
+    pub items: Vec<ReadItem>,
     /// Whether it was declared with `eventually`.
     pub is_liveness: bool,
     /// One for each piece of the violation's evidence, in the same order.
@@ -37,7 +40,7 @@ impl Reads {
         design: &Design,
         invariant: &Invariant,
         read: Vec<Read>,
-        ghosts: Vec<Value>,
+        failure: AtFailure,
         evidence: Vec<EvidenceKind>,
     ) -> Reads {
         let variable = |(node, place, value)| Some((node, scene.world.view(node)?.name_at(place)?, value));
@@ -45,11 +48,13 @@ impl Reads {
         let own = || lines.iter().take_while(|line| line.block == lines[0].block);
         let is_named =
             |name: &str| own().any(|line| crate::token::tokens(&line.text).iter().any(|it| it.of(&line.text) == name));
-        let ghosts = design.program.ghosts.names.iter().copied().zip(ghosts);
+        let ghosts = design.program.ghosts.names.iter().copied().zip(failure.ghosts);
+        let is_tested = |name: &str| failure.items.iter().any(|item| item.node.is_none() && item.variable == name);
         Reads {
             invariant: invariant.name,
             variables: read.into_iter().filter_map(variable).collect(),
-            ghosts: ghosts.filter(|(name, _)| is_named(name)).collect(),
+            ghosts: ghosts.filter(|(name, _)| is_tested(name) || failure.is_incomplete && is_named(name)).collect(),
+            items: failure.items,
             is_liveness: design.eventually.iter().any(|(name, _)| *name == invariant.name),
             evidence,
         }

@@ -80,7 +80,7 @@ fn first_other_answer(find: &dyn Session, followed: &Followed) -> Option<Differe
             && before != after
         {
             let client = &find.names()[old.node.index()];
-            let [before, after] = [before, after].map(|answer| Printer(find.names()).value(&answer));
+            let [before, after] = [before, after].map(|answer| Printer::new(find.names()).value(&answer));
             let text = told!("{client} gets {after}, not {before}", "{client} 得到 {after}，而不是 {before}");
             return Some(Difference { step, event, text });
         }
@@ -250,7 +250,7 @@ impl Pair<'_> {
     }
 
     fn in_answer(&self) -> Option<Bilingual> {
-        let print = |answer| Printer(self.old.run.names()).value(answer);
+        let print = |answer| Printer::new(self.old.run.names()).value(answer);
         match (self.old.answers.get(&self.before).map(print), self.new.answers.get(&self.after).map(print)) {
             (Some(old), Some(new)) if old != new => Some(told!("answers {new}, not {old}", "回答 {new}，而不是 {old}")),
             (Some(_), None) => Some(told!("no longer answers the request", "不再回答该请求")),
@@ -273,7 +273,8 @@ impl Pair<'_> {
             .into_iter()
             .find(|it| matches!(it.path.first(), Some(TreeStep::Key(name)) if is_shared(name)))?;
         let place = change.place();
-        let [old, new] = [old, new].map(|whole| Printer(self.old.run.names()).value(value::at(whole, &change.path)));
+        let [old, new] =
+            [old, new].map(|whole| Printer::new(self.old.run.names()).value(value::at(whole, &change.path)));
         Some(if old == new {
             told!("another value of {place}", "{place} 的值不同")
         } else {

@@ -9,6 +9,8 @@ use std::collections::BTreeMap;
 
 /// A list of so many plain items is told whole.
 const SHORT_LIST: usize = 4;
+/// A record with so many parts is told whole if several of them change.
+const SMALL_RECORD: usize = 10;
 
 /// A variable, or a part of one, with its old and its new value. Null also stands for a part that is not there.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -89,7 +91,12 @@ pub(crate) fn changes(path: &[TreeStep], old: &Value, new: &Value) -> Vec<Change
     let is_other_case = variant(old).zip(variant(new)).is_some_and(|(old, new)| old.0 != new.0);
     let is_fresh_variable = path.len() == 1 && old.is_null() && size(new) > SHORT_LIST;
     if new.is_object() && (old.is_object() || is_fresh_variable) && !is_other_case {
-        return of_parts(path, old, new);
+        let found = of_parts(path, old, new);
+        // One line says more than several if a table is emptied, or a small record is replaced.
+        let is_replaced = is_empty(new) || path.len() > 1 && size(old).max(size(new)) <= SMALL_RECORD;
+        if found.len() < 2 || !is_replaced {
+            return found;
+        }
     }
     if let (Value::Array(before), Value::Array(after)) = (old, new) {
         let is_plain = before.iter().chain(after).all(|item| size(item) == 1);
@@ -154,7 +161,7 @@ mod tests {
     use serde_json::json;
 
     fn told(old: Value, new: Value) -> Vec<String> {
-        changes(&[TreeStep::Key("x".to_owned())], &old, &new).iter().map(|it| it.text(Printer(&[])).en).collect()
+        changes(&[TreeStep::Key("x".to_owned())], &old, &new).iter().map(|it| it.text(Printer::new(&[])).en).collect()
     }
 
     #[test]
@@ -163,6 +170,11 @@ mod tests {
         assert_eq!(told(json!({"7": 1}), json!({"7": 1, "a b": 2})), ["x[\"a b\"] = 2"]);
         assert_eq!(told(json!({}), json!({"n1": null})), ["x.n1 = none"]);
         assert_eq!(told(json!([1]), json!([1, 2])), ["x [1] → [1, 2]"]);
+        assert_eq!(told(json!({"a": 1, "b": 2}), json!({})), ["x {a: 1, b: 2} → {}"]);
+        assert_eq!(
+            told(json!({"a": {"b": 1, "c": 1}}), json!({"a": {"b": 2, "c": 2}})),
+            ["x.a {b: 1, c: 1} → {b: 2, c: 2}"]
+        );
     }
 
     #[test]

@@ -1,6 +1,7 @@
 //! Explains a failure: a story, and the steps that led there.
 
 use super::code::{code_of, recording};
+use super::dispute::{disputed_values, held_values};
 use super::failure::Failure;
 use super::findings::Findings;
 use super::needs::{Answer, Needs, pasts};
@@ -18,7 +19,7 @@ use netsplit_sim::{Bilingual, EventId, MsgId, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// About so many steps stay in view if nobody says otherwise. The others are folded.
+/// A number of steps that fits a glance, for [`explain`]. The command and the page keep every needed step in view.
 pub const USUAL_STEPS: usize = 7;
 /// The changes and messages of so many events before a failure are looked at, and of so many after an earlier fact.
 const LAST_EVENTS: u32 = 20_000;
@@ -96,14 +97,15 @@ impl Chance {
 /// Explains a failure of a run in about `most_steps` steps. Its evidence and its triggers may take more. The
 /// work is bounded: some seconds at most, besides replaying the run a few times. The cursor ends where it was.
 pub fn explain(session: &mut dyn Session, failure: &Failure, most_steps: usize) -> Explanation {
-    explain_with_progress(session, failure, most_steps, &mut |_| {})
+    explain_with_progress(session, failure, Some(most_steps), &mut |_| {})
 }
 
-/// Like [`explain`], and says now and then how many percent of the work are done.
+/// Like [`explain`], and says now and then how many percent of the work are done. Without `most_steps`, it folds only
+/// repetitions, and the quiet steps of a long story.
 pub fn explain_with_progress(
     session: &mut dyn Session,
     failure: &Failure,
-    most_steps: usize,
+    most_steps: Option<usize>,
     progress: &mut dyn FnMut(u8),
 ) -> Explanation {
     if !Capabilities::of(session.scenario()).can_replay {
@@ -120,14 +122,15 @@ pub fn explain_with_progress(
 }
 
 /// Only the recording of a test has steps. They are in the order of real time, and the story has the recorded times.
-fn explain_log(session: &dyn Session, failure: &Failure, most_steps: usize) -> Explanation {
+fn explain_log(session: &dyn Session, failure: &Failure, most_steps: Option<usize>) -> Explanation {
     let contradiction = failure.sentence(&|_| None);
     let mut drawn = Story { name: failure.name.to_owned(), contradiction, ..Story::default() };
     if failure.name == TEST_PASSES
-        && let Some(recording) = recording::read(session)
+        && let Some(mut recording) = recording::read(session)
     {
         let failure = failure.in_recording(&recording);
-        let mut findings = Findings::of(session, &failure, &recording.record, &recording, None, false);
+        recording.record.disputed = disputed_values(&recording.record, &failure, &[]);
+        let mut findings = Findings::of(session, &failure, &recording.record, &recording, Vec::new(), None, false);
         findings.outline.fold(most_steps);
         drawn = findings.story();
         recording.renumber(&mut drawn, session.trace());
@@ -137,7 +140,7 @@ fn explain_log(session: &dyn Session, failure: &Failure, most_steps: usize) -> E
     for step in &drawn.steps {
         events.insert(step.event);
         if !step.is_folded {
-            steps.push(Step { event: step.event, at: step.at, text: step.text.clone(), details: Vec::new() });
+            steps.push(Step { event: step.event, at: step.at, text: step.text(), details: Vec::new() });
         }
     }
     Explanation {
@@ -160,15 +163,17 @@ fn explain_log(session: &dyn Session, failure: &Failure, most_steps: usize) -> E
 fn explain_played(
     session: &dyn Session,
     failure: &Failure,
-    most_steps: usize,
+    most_steps: Option<usize>,
     progress: &mut dyn FnMut(u8),
 ) -> Explanation {
-    let code = code_of(session);
     let facts = failure.events();
     let last = failure.last;
+    let code = code_of(session, last);
     let is_wanted =
         |event: EventId| last.0 - event.0 < LAST_EVENTS || facts.iter().any(|it| it.0.abs_diff(event.0) < AROUND_FACT);
-    let record = record(session, &*code, last, &is_wanted);
+    let mut record = record(session, &*code, last, &is_wanted);
+    let held = held_values(session, failure, &record);
+    record.disputed = disputed_values(&record, failure, &held);
     progress(10);
     // Each excerpt of a program would start its nodes again.
     let needed = if code.has_hidden_state() {
@@ -178,7 +183,7 @@ fn explain_played(
         needed(session, failure, Some(&record), progress)
     };
     let minimal = needed.as_ref().filter(|it| it.minimal).map(|it| &it.events[..]);
-    let mut findings = Findings::of(session, failure, &record, &*code, minimal, needed.is_none());
+    let mut findings = Findings::of(session, failure, &record, &*code, held, minimal, needed.is_none());
     progress(90);
     findings.outline.fold(most_steps);
     let drawn = findings.story();
@@ -187,11 +192,13 @@ fn explain_played(
     let neighbour = findings.neighbour();
     let mut story = vec![Sentence::at(failure.event, failure.sentence(&|_| None))];
     story.extend(sentence(&drawn.cause).into_iter().chain(neighbour.as_ref().map(|it| it.change.clone())));
-    let mut events = BTreeSet::from_iter(findings.outline.events());
+    let mut events = BTreeSet::from_iter(shown.iter().copied());
     events.extend(story.iter().chain(&evidence).filter_map(|sentence| sentence.event));
     // A message is drawn from the event that released it.
-    events.extend(drawn.arrows.iter().filter_map(|arrow| Some(session.trace().message(arrow.message)?.cause)));
-    let lost: BTreeSet<_> = drawn.arrows.iter().filter(|arrow| arrow.is_lost).map(|arrow| arrow.message).collect();
+    let is_in_view = |end: Option<usize>| end.is_some_and(|index| !drawn.steps[index].is_folded);
+    let arrows: Vec<_> = drawn.arrows.iter().filter(|it| is_in_view(it.received.or(it.sent))).collect();
+    events.extend(arrows.iter().filter_map(|arrow| Some(session.trace().message(arrow.message)?.cause)));
+    let lost: BTreeSet<_> = arrows.iter().filter(|arrow| arrow.is_lost).map(|arrow| arrow.message).collect();
     let decisive = findings.bug.as_ref().and_then(|bug| {
         let mut step = detailed(&record, &*code, &[bug.event], true).pop()?;
         step.details.extend(bug.details(session));
@@ -262,7 +269,7 @@ fn without_polls(session: &dyn Session, record: &Record, roots: &[EventId]) -> V
 /// The events that a failure needs, searched for also in a program's test. Then these and the story's steps, with all their
 /// details. The cursor must be after the failure.
 pub fn all_needed(session: &dyn Session, failure: &Failure, explanation: &Explanation) -> (Option<Answer>, Vec<Step>) {
-    let is_searched = !code_of(session).has_hidden_state();
+    let is_searched = !code_of(session, failure.last).has_hidden_state();
     let needed = if is_searched { explanation.needed.clone() } else { needed(session, failure, None, &mut |_| {}) };
     let events: Vec<EventId> = needed.iter().flat_map(|it| it.events.clone()).collect();
     let all = steps(session, &events).into_iter().chain(explanation.steps.clone()).chain(explanation.decisive.clone());

@@ -13,6 +13,7 @@ use netsplit_check::verdict::{Contradiction, Level, Verdict};
 use netsplit_protocols::script::internal::{EvidenceKind, NO_MISTAKES, Reads, reads};
 use netsplit_protocols::shared::answers::EVERY_REQUEST;
 use netsplit_run::internal::Capabilities;
+use netsplit_run::program::internal::Panic;
 use netsplit_run::transactions::{PROMISED, judge_transactions};
 use netsplit_run::{Expectation, JUDGED_WITHIN, OpNow, Progress, Recorded, Session, program, script};
 use netsplit_sim::{Bilingual, EventId, Evidence, InterventionKind, Localise, NodeId, Span, Time, Violation, told};
@@ -260,10 +261,20 @@ impl Failure {
             let what = capitalised(finding.sentence);
             self.told = Some(told!([what], "{what}.", "{what}。"));
         }
-        // After the reason why a program stopped come the message of its panic, and its other output.
+        // After the reason why a program stopped comes its last output.
         if self.name == program::KEEPS_RUNNING {
-            let panic = summary.stopped.first().and_then(|it| program::internal::panic_lines(&it.stderr));
-            self.clauses.truncate(1 + panic.map_or(0, |lines| lines.len()));
+            self.clauses.truncate(1);
+            if let Some((stopped, (clause, _))) = summary.stopped.first().zip(self.clauses.first_mut())
+                && let Some(Panic { text, place }) = Panic::of(&stopped.stderr)
+            {
+                let (node, text) = (name(session, stopped.node), shortened(&text, LONGEST_FACT));
+                *clause = match place {
+                    Some(place) => {
+                        told!("{node} panics at {place} with “{text}”", "{node} 在 {place} 发生 panic：“{text}”")
+                    }
+                    None => told!("{node} panics with “{text}”", "{node} 发生 panic：“{text}”"),
+                };
+            }
         }
         self.is_liveness = program::internal::is_liveness(self.name);
         let key = |name: &str| TreeStep::Key(name.to_owned());

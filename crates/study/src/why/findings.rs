@@ -1,18 +1,17 @@
 //! Builds the story of a failure from the record of its run.
 
 use super::code::{Code, Output};
+use super::dispute::Held;
 use super::failure::Failure;
 use super::mended::{Divergence, blame, blamed_bug};
 use super::neighbour::{Neighbour, Search, Triggers};
 use super::outline::Outline;
-use super::outline::conflicts::Held;
-use super::outline::origin::Origin;
-use super::outline::steps::{BACKGROUND, FAR, RELATED, REQUIRED};
+use super::outline::losses::Loss;
 use super::outline::waits::Wait;
 use super::record::request::{Outcome, Request};
-use super::record::{Input, Record};
+use super::record::{Fault, Input, Record};
 use super::story::{Conflict, Story};
-use super::telling::remarks::{awaited_text, origin_text, sums_text, waits_text};
+use super::telling::remarks::{awaited_text, loss_text, sums_text, waits_text};
 use super::telling::steps::{arrows, story_steps};
 use super::text::Sentence;
 use super::value::path_text;
@@ -21,10 +20,7 @@ use netsplit_protocols::Bug;
 use netsplit_run::Session;
 use netsplit_run::internal::Capabilities;
 use netsplit_sim::{Bilingual, EventId, Localise, told};
-use std::collections::BTreeSet;
 
-/// In a run with more triggers, any change shifts what comes after it. Then they stay in view only if they explain a step.
-const MOST_TRIGGERS: usize = 4;
 /// More broken assumptions would crowd out the contradiction.
 const MOST_BREACHES: usize = 2;
 
@@ -40,7 +36,8 @@ pub(super) struct Findings<'a> {
     /// The bug that causes the failure, and the step in which it acts.
     blamed: Option<&'static Bug>,
     pub bug: Option<Divergence>,
-    origin: Option<(EventId, Origin<'a>)>,
+    /// The step in which a value in dispute is lost.
+    loss: Option<(EventId, Loss<'a>)>,
     triggers: Triggers,
     /// The assumptions that a person has broken before the failure.
     breaches: Vec<Breach>,
@@ -53,6 +50,7 @@ impl<'a> Findings<'a> {
         failure: &'a Failure,
         record: &'a Record,
         code: &'a dyn Code,
+        held: Vec<Held>,
         needed: Option<&'a [EventId]>,
         is_timing: bool,
     ) -> Findings<'a> {
@@ -66,83 +64,61 @@ impl<'a> Findings<'a> {
             failure,
             outline: Outline { record, code, end, needed, steps: Default::default() },
             requests,
-            held: Vec::new(),
+            held,
             waits: Vec::new(),
             blamed: None,
             bug: None,
-            origin: None,
+            loss: None,
             triggers: Triggers::default(),
             breaches: Vec::new(),
         };
         let is_wait = !is_served && (is_timing || failure.is_liveness || !findings.requests.is_empty());
         findings.add_contradiction();
-        if !Capabilities::of(session.scenario()).can_replay {
-            findings.origin = findings.outline.add_recorded(&findings.requests);
-        } else {
-            findings.add_causes(is_wait);
+        findings.add_losses_and_waits(is_wait);
+        findings.outline.add_run(is_wait);
+        if Capabilities::of(session.scenario()).can_replay {
+            findings.add_bug();
             findings.add_triggers(is_timing);
             findings.add_breaches();
         }
-        findings.outline.close_gaps();
+        let outline = &mut findings.outline;
+        outline.add_faults();
+        outline.add_senders();
+        outline.merge_crashes();
+        if outline.steps.is_empty() {
+            outline.require(end);
+        }
         findings
     }
 
     fn add_contradiction(&mut self) {
+        let outline = &mut self.outline;
         for request in &self.requests {
-            self.outline.add_request(request);
+            outline.add_request(request);
+        }
+        for held in &self.held {
+            outline.add_held(held);
         }
         match self.failure.reads(self.session) {
-            Some(reads) => self.held = self.outline.add_reads(self.session, self.failure, reads),
-            None if self.requests.is_empty() => self.outline.add_evidence(self.failure),
-            // Further requests of the evidence are only more examples.
-            None => {
-                let events = self.failure.events();
-                for request in &self.outline.record.requests {
-                    if events.contains(&request.ended.unwrap_or(request.invoked)) {
-                        self.outline.add(request.asked, None, BACKGROUND);
-                        self.outline.add(request.event_by(self.outline.end), None, BACKGROUND);
-                    }
-                }
-            }
+            Some(reads) if !reads.is_liveness => outline.add_fact(outline.end),
+            None if self.requests.is_empty() => outline.add_evidence(self.failure),
+            _ => {}
         }
     }
 
-    fn add_causes(&mut self, is_wait: bool) {
+    fn add_losses_and_waits(&mut self, is_wait: bool) {
         let unserved = self.unserved();
-        let is_about_requests = is_wait && (!unserved.is_empty() || self.failure.is_deadlock());
+        if is_wait && (!unserved.is_empty() || self.failure.is_deadlock()) {
+            self.waits = self.outline.add_waits(unserved);
+            return;
+        }
         let is_final = is_wait || self.requests.iter().any(|request| request.is_final);
-        let values = if is_about_requests { Vec::new() } else { self.outline.add_spread(&self.held) };
-        self.add_bug();
-        let outline = &mut self.outline;
-        if is_about_requests {
-            self.waits = outline.add_waits(unserved);
-        }
-        outline.add_needed();
-        outline.add_own_requests();
-        outline.add_makers();
-        let loss = outline.origin(&values, is_final).map(|(_, origin)| origin);
-        outline.add_dependencies(matches!(loss, Some(Origin::Lost(..) | Origin::Unsaved(_) | Origin::Dropped(_))));
-        if is_wait && (!is_about_requests || self.failure.is_liveness) {
-            let nodes: BTreeSet<_> =
-                self.held.iter().filter_map(|held| held.node).chain(self.failure.nodes()).collect();
-            outline.add_routines(&Vec::from_iter(nodes));
-        }
-        outline.add_elections();
-        self.origin = match self.waits.first() {
-            _ if self.blamed.is_some() => self.bug.as_ref().map(|bug| (bug.event, Origin::Bug)),
-            Some(wait) if wait.request.answered.is_none() => {
-                wait.dead_end.map(|event| (event, Origin::DeadEnd(wait.request)))
-            }
-            _ => outline.origin(&values, is_final),
-        };
-        // Where something fails to happen, the last value that was made is seldom wrong.
-        self.origin.take_if(|(_, origin)| matches!(origin, Origin::Made) && is_wait && !is_about_requests);
-        if let Some((event, _)) = self.origin {
-            outline.add_origin(event);
-        }
-        outline.remove_idle();
-        if outline.steps.is_empty() {
-            outline.add(outline.end, None, REQUIRED);
+        self.loss = self.outline.add_losses(&self.held, is_final);
+        // A recording cuts long messages, and any of them may have carried the value.
+        let is_all_known = self.outline.record.messages.iter().all(|it| !it.json.is_empty());
+        self.loss.take_if(|_| !self.outline.code.has_variables() && !is_all_known);
+        if let Some((event, _)) = self.loss {
+            self.outline.require(event);
         }
     }
 
@@ -166,9 +142,13 @@ impl<'a> Findings<'a> {
         for nth in bug.affected(record) {
             if outline.code.change_text(record, &record[(bug.event, nth)]).is_some() {
                 first.push(Output::Change(nth));
+                // What a restart has lost is in dispute, before it and after it.
+                if let Some(crash) = record.crash_before(bug.event) {
+                    outline.add_changes(crash.nodes[0], &record[(bug.event, nth)].path);
+                }
             }
         }
-        if let Some(step) = outline.add(bug.event, None, REQUIRED) {
+        if let Some(step) = outline.require(bug.event) {
             step.outputs.retain(|output| !first.contains(output));
             step.outputs.splice(..0, first);
         }
@@ -177,17 +157,9 @@ impl<'a> Findings<'a> {
     fn add_triggers(&mut self, is_timing: bool) {
         let until = self.failure.horizon(self.session, is_timing);
         self.triggers = Search::new(self.session, self.failure, &self.outline, until).run();
-        let Triggers { faults, doubtful, .. } = &self.triggers;
         let record = self.outline.record;
-        for fault in &record.faults {
-            if faults.contains(&fault.event) && faults.len() <= MOST_TRIGGERS {
-                self.outline.add_fault(fault, REQUIRED);
-                self.outline.add_first_loss(fault);
-            } else if faults.contains(&fault.event) && fault.message.is_none() {
-                self.outline.add_fault(fault, RELATED);
-            } else if faults.contains(&fault.event) || doubtful.contains(&fault.event) {
-                self.outline.add_fault(fault, if fault.is_scheduling() { BACKGROUND } else { FAR });
-            }
+        for fault in self.triggers.faults.iter().filter_map(|event| record.fault(*event)) {
+            self.outline.add_fault(fault);
         }
         if let Some((edit, _)) = &self.triggers.neighbour {
             edit.add_to(&mut self.outline);
@@ -201,9 +173,9 @@ impl<'a> Findings<'a> {
         self.breaches.truncate(MOST_BREACHES);
         for breach in &self.breaches {
             if let Some(fault) = record.fault(breach.event) {
-                self.outline.add_fault(fault, REQUIRED);
+                self.outline.add_fault(&Fault { is_move: false, ..fault.clone() });
             } else if record[breach.event].input != Input::Outside {
-                self.outline.add(breach.event, None, REQUIRED);
+                self.outline.require(breach.event);
             }
         }
     }
@@ -231,12 +203,13 @@ impl<'a> Findings<'a> {
         let Findings { session, failure, outline, .. } = self;
         let bug = self.blamed;
         let wait = self.waits().into_iter().next().map(|sentence| sentence.text);
-        let mut steps =
-            story_steps(outline, &|event| self.bug.as_ref().is_some_and(|bug| bug.is_like(*session, event)));
+        let mut steps = story_steps(outline, &self.held, &|event| {
+            self.bug.as_ref().is_some_and(|bug| bug.is_like(*session, event))
+        });
         let triggers = self.triggers.steps(outline);
-        let decisive = self.origin.and_then(|(event, _)| outline.number(event));
+        let decisive = self.decisive();
         for step in &mut steps {
-            step.is_decisive = decisive == Some(step.number);
+            step.is_decisive = decisive.as_ref().is_some_and(|(number, _)| *number == step.number);
             step.is_trigger = triggers.contains(&step.number);
         }
         let culprit = bug.map(|bug| bug.what.localise()).or_else(|| self.broken_assumptions());
@@ -248,7 +221,7 @@ impl<'a> Findings<'a> {
             cause: culprit.or(wait).or_else(|| sums_text(outline)).unwrap_or_default(),
             steps,
             arrows: arrows(outline),
-            origin: self.origin().unwrap_or_default(),
+            origin: decisive.map(|(_, text)| text).unwrap_or_default(),
             trigger: self.triggers.text(outline).unwrap_or_default(),
             left_out: self.left_out(),
         }
@@ -260,11 +233,20 @@ impl<'a> Findings<'a> {
         self.outline.number(request.map_or(event, |request| request.event_by(self.outline.end)))
     }
 
-    fn origin(&self) -> Option<Bilingual> {
-        let (event, origin) = self.origin?;
-        let text = origin_text(&self.outline, event, origin)?;
-        let Some(instead) = self.bug.as_ref().and_then(|bug| bug.instead(&self.outline)) else { return Some(text) };
-        Some(told!([text, instead], "{text} {instead}", "{text}{instead}"))
+    /// The number of the step in which the bug acts, or else a value is lost, and a sentence that says so.
+    fn decisive(&self) -> Option<(usize, Bilingual)> {
+        let outline = &self.outline;
+        if self.blamed.is_none() {
+            let (event, loss) = self.loss?;
+            return outline.number(event).zip(loss_text(outline, event, loss));
+        }
+        let bug = self.bug.as_ref()?;
+        let step = outline.number(bug.event)?;
+        let text = told!("The bug acts in step {step}.", "缺陷在第 {step} 步起作用。");
+        Some(match bug.instead(outline) {
+            Some(instead) => (step, told!([text, instead], "{text} {instead}", "{text}{instead}")),
+            None => (step, text),
+        })
     }
 
     fn conflicts(&self) -> Vec<Conflict> {

@@ -3,8 +3,8 @@
 //! the terms.
 //!
 //! A story is made in three stages. `recorder.rs` turns the run into plain data (`record/`), and asks the nodes' kind of code
-//! (`code/`) what each event read, wrote and sent. `outline/` chooses the steps from that data, and `telling/` puts them into
-//! words. `findings.rs` calls them in order. No stage reads a sentence.
+//! (`code/`) what each event read, wrote and sent. `outline/` makes steps of its events and folds some, and `telling/` puts
+//! them into words. `findings.rs` calls them in order. No stage reads a sentence, and none guesses which step is wrong.
 //!
 //! Whatever else a story claims is the result of a replay. Excerpts give the needed events (`needs.rs`). An excerpt with one
 //! node's process exchanged gives the step at which a bug matters (`mended.rs`). Comparing whole runs would give their first
@@ -16,6 +16,7 @@
 pub(crate) mod changes;
 pub(crate) mod code;
 mod contradiction;
+mod dispute;
 pub(crate) mod explanation;
 pub(crate) mod failure;
 mod faults;
@@ -34,7 +35,7 @@ pub(crate) mod story;
 mod telling;
 mod text;
 pub(crate) mod value;
-mod writes;
+pub(crate) mod writes;
 
 pub use contradiction::{contradiction_in_words, edge_in_words};
 pub use explanation::{Chance, Explanation, USUAL_STEPS, explain};

@@ -5,7 +5,7 @@
 
 use super::failure::Failure;
 use super::outline::Outline;
-use super::outline::steps::{BACKGROUND, REQUIRED};
+use super::outline::steps::Importance;
 use super::record::request::Outcome;
 use super::record::{Fault, Input};
 use super::text::Sentence;
@@ -59,8 +59,6 @@ pub(super) struct Triggers {
     pub faults: Vec<EventId>,
     /// ...and whether something else is wrong without one of them.
     has_other_flaws: bool,
-    /// The other faults, unless the failure is known to happen without them.
-    pub doubtful: Vec<EventId>,
     /// One change after which the run holds, and the link to that run.
     pub neighbour: Option<(Edit, String)>,
 }
@@ -107,12 +105,12 @@ impl Edit {
     /// Adds the steps that its sentence names.
     pub fn add_to(self, outline: &mut Outline) {
         if let Edit::Arrives(id) | Edit::Sooner(id, _) = self {
-            outline.add_sender(id, BACKGROUND);
+            outline.add_sender(id, Importance::Required);
         }
         if let Some(event) = self.event(outline)
             && !matches!(self, Edit::Without(_))
         {
-            outline.add(event, None, REQUIRED);
+            outline.require(event);
         }
     }
 
@@ -123,9 +121,16 @@ impl Edit {
         let (id, how) = match self {
             Edit::Without(event) => {
                 let fault = record.fault(event)?;
+                if record.is_fired(outline.events()[step - 1]) && fault.kind == InterventionKind::Fire {
+                    return Some(told!(
+                        "if the timer of step {step} does not expire early",
+                        "如果第 {step} 步的定时器不提前到期"
+                    ));
+                }
                 let Some(id) = fault.message else { return Some(told!("without step {step}", "没有第 {step} 步")) };
                 let how = match fault.kind {
                     InterventionKind::Delay => told!("is not delayed", "不被延迟"),
+                    InterventionKind::Deliver => told!("does not arrive early", "不提前到达"),
                     InterventionKind::Duplicate => told!("is not duplicated", "不被复制"),
                     InterventionKind::Damage => told!("is not damaged", "不被损坏"),
                     _ => told!("is not dropped", "不被丢弃"),
@@ -196,24 +201,17 @@ impl<'a> Search<'a> {
         Search { session, failure, outline, until, spent: 0 }
     }
 
-    /// Leaves out each fault, from the failure backwards. If none is a trigger, it tries the steps' losses and races.
+    /// Leaves out each fault, from the failure backwards. If none is a trigger, it tries the timers and messages that were
+    /// made to come early, and then the steps' losses and races.
     pub fn run(mut self) -> Triggers {
         let mut found = Triggers::default();
         let faults = self.outline.record.faults.iter().filter(|it| it.event <= self.outline.end && !it.is_repair());
-        for fault in faults.rev() {
-            let edit = Edit::Without(fault.event);
-            match self.play(edit) {
-                Some(trial) if trial.fails => {}
-                Some(trial) if !fault.is_scheduling() && !self.spares_another(fault, &*trial.session) => {
-                    found.faults.push(fault.event);
-                    if !flaws(&*trial.session).is_empty() {
-                        found.has_other_flaws = true;
-                    } else if found.neighbour.is_none() {
-                        found.neighbour = self.link(&trial).map(|link| (edit, link));
-                    }
-                }
-                _ => found.doubtful.push(fault.event),
-            }
+        let (early, others): (Vec<_>, Vec<_>) = faults
+            .filter(|fault| !fault.is_move)
+            .partition(|fault| matches!(fault.kind, InterventionKind::Fire | InterventionKind::Deliver));
+        self.leave_out_each(&others, &mut found);
+        if found.faults.is_empty() {
+            self.leave_out_each(&early, &mut found);
         }
         if found.faults.is_empty() {
             found.neighbour = self.losses_and_races().into_iter().find_map(|edit| {
@@ -224,9 +222,25 @@ impl<'a> Search<'a> {
         found
     }
 
+    fn leave_out_each(&mut self, faults: &[&Fault], found: &mut Triggers) {
+        for fault in faults.iter().rev() {
+            let edit = Edit::Without(fault.event);
+            let Some(trial) = self.play(edit) else { continue };
+            if trial.fails || self.spares_another(fault, &*trial.session) {
+                continue;
+            }
+            found.faults.push(fault.event);
+            if !flaws(&*trial.session).is_empty() {
+                found.has_other_flaws = true;
+            } else if found.neighbour.is_none() {
+                found.neighbour = self.link(&trial).map(|link| (edit, link));
+            }
+        }
+    }
+
     /// Whether a later fault misses its message in a run without this one, because that message has another number there.
     fn spares_another(&self, removed: &Fault, other: &dyn Session) -> bool {
-        let later = self.outline.record.faults.iter().filter(|it| it.event > removed.event && !it.is_scheduling());
+        let later = self.outline.record.faults.iter().filter(|it| it.event > removed.event && !it.is_move);
         let identity = |mail: &MessageRow| (mail.name.from, mail.name.to, mail.tag.name, mail.sent);
         for hit in later.filter_map(|fault| self.session.trace().message(fault.message?)) {
             let all = other.trace().messages_in(0..other.trace().sent());
@@ -242,10 +256,11 @@ impl<'a> Search<'a> {
     fn losses_and_races(&self) -> Vec<Edit> {
         let record = self.outline.record;
         let Recorded::Run(recording) = self.session.recorded() else { return Vec::new() };
-        let sent = self.outline.steps.keys().rev().flat_map(|event| record[*event].sent.clone());
+        let steps = || self.outline.steps.iter().rev().filter(|(_, step)| step.matters()).map(|(event, _)| *event);
+        let sent = steps().flat_map(|event| record[event].sent.clone());
         let (lost, others): (Vec<_>, Vec<_>) = sent.partition(|id| record[*id].is_lost);
         let mut edits: Vec<Edit> = lost.into_iter().map(Edit::Arrives).collect();
-        for (&event, _) in self.outline.steps.iter().rev().filter(|(_, step)| step.distance < BACKGROUND) {
+        for event in steps() {
             let Some(node) = record[event].node else { continue };
             for id in &others {
                 let message = &record[*id];
@@ -347,7 +362,7 @@ impl<'a> Search<'a> {
         }
         let history = other.history();
         for (request, op) in self.outline.record.requests.iter().zip(self.session.history()) {
-            if !self.outline.steps.contains_key(&request.asked) {
+            if !self.outline.steps.get(&request.asked).is_some_and(|step| step.matters()) {
                 continue;
             }
             let twin = history.iter().find(|it| it.op == op.op && (it.id == op.id || it.invoked.1 == op.invoked.1));

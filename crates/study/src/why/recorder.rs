@@ -28,8 +28,8 @@ struct Recorder<'a> {
     session: &'a dyn Session,
     code: &'a dyn Code,
     record: Record,
-    /// Each node's latest known state, and whether it led then.
-    states: BTreeMap<NodeId, (State, bool)>,
+    /// Each node's latest known state.
+    states: BTreeMap<NodeId, State>,
     /// For each node, the handler of each message that waits for its disk.
     held_back: BTreeMap<NodeId, VecDeque<EventId>>,
     timers: BTreeMap<NodeId, Vec<&'static str>>,
@@ -144,6 +144,7 @@ impl Recorder<'_> {
         if fault.kind == if is_down { InterventionKind::Crash } else { InterventionKind::Restart } {
             return Input::Outside;
         }
+        let is_scheduling = matches!(fault.kind, InterventionKind::Deliver | InterventionKind::Fire);
         self.record.faults.push(Fault {
             event,
             kind: fault.kind,
@@ -151,6 +152,7 @@ impl Recorder<'_> {
             message: fault.aim.message.and_then(|name| self.message_named(name, event)),
             sides: Vec::new(),
             is_unusual: unusual_crash(self.session, fault).is_some(),
+            is_move: is_scheduling && self.session.trace().is_by_hand(event.0),
             text: fault_in_words(self.session, fault),
         });
         Input::Fault(self.record.faults.len() - 1)
@@ -241,8 +243,8 @@ impl Recorder<'_> {
         }
         let inspected = State::of(world, node, self.session.names())?;
         let known = self.states.get(&node);
-        let unknown = (State::default(), true);
-        let (before, has_led) = known.unwrap_or(&unknown);
+        let unknown = State::default();
+        let before = known.unwrap_or(&unknown);
         let after = self.code.state(event, before, inspected)?;
         for name in before.differing(&after) {
             let variable = self.record.variables[node.index()].entry(name.to_owned()).or_default();
@@ -250,15 +252,13 @@ impl Recorder<'_> {
             variable.is_durable |= after.durable.contains_key(name);
             variable.writes.push((event, value.filter(|value| size(value) <= SMALL_VALUE).cloned()));
         }
-        let becomes_leader = world.has_leaders() && world.leads(node) && !has_led;
         let mut changes = if known.is_some() { self.code.changes(before, &after) } else { Vec::new() };
         let changes_nothing = known.is_some() && changes.is_empty();
         changes.retain(|it| self.has_room_for((size(&it.old) + size(&it.new)) * BYTES_PER_PART));
-        self.states.insert(node, (after, world.leads(node)));
+        self.states.insert(node, after);
         let it = &mut self.record.events[event.index()];
         it.changes = changes;
         it.changes_nothing = changes_nothing;
-        it.becomes_leader = becomes_leader;
         it.figure = world.face(node)?.headline.map(|(_, figure)| figure);
         Some(())
     }

@@ -1,16 +1,17 @@
 //! Tells one event of an explanation: what arrived, which lines ran, what they read and changed, and what was sent.
 
 use super::code::interface::Wording;
-use super::code::{Code, Output, Source, code_of};
+use super::code::{Code, code_of};
 use super::record::Record;
 use super::recorder::record;
+use super::telling::inputs::input_text;
 use super::telling::messages::{fields_text, oddity, sent_text};
-use super::telling::steps::input_text;
 use super::text::{CHANGES, Detail, Sides, at_most, clauses, listed, same};
 use netsplit_run::Session;
 use netsplit_run::internal::Capabilities;
 use netsplit_sim::{Bilingual, EventId, Time, told};
 use serde::{Deserialize, Serialize};
+use serde_json::Value;
 use std::collections::BTreeSet;
 
 /// So many changes, variables or messages of one step are told.
@@ -46,7 +47,7 @@ pub fn steps(session: &dyn Session, events: &[EventId]) -> Vec<Step> {
         wanted.extend(std::iter::successors(Some(*event), |it| trace.event(*it)?.before.some()).take(1 + EARLIER));
         wanted.extend(trace.event(*event).map(|row| row.cause));
     }
-    let code = code_of(session);
+    let code = code_of(session, *last);
     let finishes_one = |event| trace.event(event).is_some_and(|row| events.contains(&row.cause));
     let record = record(session, &*code, *last, &|event| wanted.contains(&event) || finishes_one(event));
     detailed(&record, &*code, &Vec::from_iter(events), false)
@@ -61,17 +62,14 @@ pub(super) fn detailed(record: &Record, code: &dyn Code, events: &[EventId], in_
         if details.is_empty() {
             details.extend(wording.sentence.clone().map(|sentence| Detail::new(told!("rule", "规则"), sentence)));
         }
-        let sent = at_most(
-            sent_text(record, &record[event].sent, &record[event].sent, EventId::NONE),
-            MOST_PARTS,
-            ("messages", "条消息"),
-        );
+        let sent =
+            at_most(sent_text(record, &record[event].sent, true, EventId::NONE), MOST_PARTS, ("messages", "条消息"));
         let answers = record.answered_in(event).map(|it| told!("`{}` with {}", "`{}`：{}", it.text, it.answer_text));
         details.extend([
             Detail::new(told!("reads", "读取"), reads(record, code, event)),
             Detail::new(told!("changes", "改变"), changes(record, code, event, false)),
             Detail::new(told!("on disk", "磁盘"), changes(record, code, event, true)),
-            Detail::new(told!("sends", "发送"), listed(&sent)),
+            Detail::new(told!("sends", "发送"), clauses(&sent)),
             Detail::new(
                 told!("answers", "响应"),
                 clauses(&at_most(answers.collect(), MOST_PARTS, ("answers", "个响应"))),
@@ -99,22 +97,23 @@ fn input(record: &Record, event: EventId, wording: &Wording) -> Bilingual {
     )
 }
 
-/// The small variables that an event is known to have read and not changed.
-fn reads(record: &Record, code: &dyn Code, event: EventId) -> Bilingual {
-    let changes = &record[event].changes;
-    let outputs = (0..changes.len()).map(Output::Change).chain([Output::Answer]).map(Some).chain([None]);
-    let mut told = BTreeSet::new();
-    for sources in outputs.filter_map(|output| code.sources(record, event, output)) {
-        for source in sources.data.iter().chain(&sources.tested) {
-            if let Source::Variable(name) = source
-                && let Some(value) = record.value(event, name)
-                && changes.iter().all(|change| change.variable() != name)
-            {
-                told.insert(format!("{name} = {}", record.printer().value(value)));
-            }
+/// The small variables that an event is known to have read and not changed, with their values.
+pub(super) fn read_values(record: &Record, code: &dyn Code, event: EventId) -> Vec<(String, Value)> {
+    let mut all = Vec::new();
+    for name in code.reads(record, event) {
+        if let Some(value) = record.value(event, &name)
+            && record[event].changes.iter().all(|change| change.variable() != name)
+        {
+            all.push((name, value.clone()));
         }
     }
-    listed(&at_most(told.into_iter().map(same).collect(), MOST_PARTS, ("variables", "个变量")))
+    all
+}
+
+fn reads(record: &Record, code: &dyn Code, event: EventId) -> Bilingual {
+    let values = read_values(record, code, event).into_iter();
+    let told = values.map(|(name, value)| same(format!("{name} = {}", record.printer().value(&value))));
+    listed(&at_most(told.collect(), MOST_PARTS, ("variables", "个变量")))
 }
 
 fn changes(record: &Record, code: &dyn Code, event: EventId, is_durable: bool) -> Bilingual {

@@ -1,7 +1,7 @@
 //! The story of a failure as plain data, which the command prints and the page draws.
 
 use super::changes::Change;
-use super::text::Sides;
+use super::text::{Sides, clauses};
 use netsplit_sim::{Bilingual, EventId, MsgId, NodeId, Time, told};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -26,7 +26,7 @@ pub struct Story {
     pub steps: Vec<StoryStep>,
     /// The messages that the steps are about.
     pub arrows: Vec<Arrow>,
-    /// What happens in the decisive step.
+    /// What happens in the decisive step, if there is one.
     #[serde(with = "Sides")]
     pub origin: Bilingual,
     /// The triggers: changes after which the run holds.
@@ -63,17 +63,19 @@ pub struct StoryStep {
     pub at: Time,
     /// Nothing for a fault of the network.
     pub node: Option<NodeId>,
-    /// Who does what, in one sentence.
+    /// Who gets what, without a full stop.
     #[serde(with = "Sides")]
-    pub text: Bilingual,
-    /// The same with only the main change, and without the contents of messages.
+    pub heading: Bilingual,
+    /// What it changes, sends and answers, and the conditions that decided.
+    pub effects: Vec<StepEffect>,
+    /// All that in one sentence, with only the main changes, and without the contents of messages.
     #[serde(with = "Sides")]
     pub summary: Bilingual,
     /// The answer or the main change, if a few characters can say it: `votedFor = n1`.
     pub value: String,
-    /// The variables that it says it read, with their values.
+    /// The small variables that it is known to have read, with their values.
     pub reads: Vec<(String, Value)>,
-    /// The changes that it tells, the main one first. An old value is null if only an event that is left out explains it.
+    /// Its changes, the main one first.
     pub changes: Vec<Change>,
     /// The faults and repairs that it tells: its own event, a restart's crash, and those that hit its messages or its timer.
     pub faults: Vec<EventId>,
@@ -88,12 +90,40 @@ pub struct StoryStep {
     pub is_cut: bool,
     /// Whether it makes or shows one of the values that conflict.
     pub is_conflict: bool,
-    /// Whether a bug acts here, or else the good value is lost or the bad one is made.
+    /// Whether a bug acts here, or a value in dispute is lost.
     pub is_decisive: bool,
     /// Whether the run holds after a change to it.
     pub is_trigger: bool,
     /// Whether it is folded into the next step that is not. The last step never is.
     pub is_folded: bool,
+    /// Whether an earlier step has done the same, or while something waits, the same with other numbers.
+    pub is_repetition: bool,
+}
+
+/// One line below the heading of a step.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct StepEffect {
+    /// Such as `term 1 → 2`, or `sends vote(term: 2) to n1`.
+    #[serde(with = "Sides")]
+    pub text: Bilingual,
+    /// Whether it is about a value in dispute.
+    pub is_disputed: bool,
+}
+
+impl StoryStep {
+    /// Who does what, in one sentence.
+    pub fn text(&self) -> Bilingual {
+        sentence(&self.heading, &Vec::from_iter(self.effects.iter().map(|effect| effect.text.clone())))
+    }
+}
+
+/// A heading and its effects as one sentence.
+pub(super) fn sentence(heading: &Bilingual, effects: &[Bilingual]) -> Bilingual {
+    if effects.is_empty() {
+        return told!([heading], "{heading}.", "{heading}。");
+    }
+    let effects = clauses(effects);
+    told!([heading, effects], "{heading}: {effects}.", "{heading}：{effects}。")
 }
 
 /// A message. At least one of its ends is a step.
@@ -118,6 +148,8 @@ pub struct Arrow {
     pub label: Bilingual,
     /// Whether it never arrives.
     pub is_lost: bool,
+    /// Whether it is still on its way at the last step, to a node that has steps.
+    pub is_in_flight: bool,
 }
 
 impl Story {
@@ -137,8 +169,8 @@ impl Story {
         } else {
             told!("folded: steps {first} to {last}", "已折叠第 {first} 至 {last} 步")
         };
-        if folded.iter().any(|step| step.is_crash || step.node.is_none()) {
-            return Some(told!([text], "{text}, with a fault or repair", "{text}，含故障或修复"));
+        if folded.iter().all(|step| step.is_repetition) {
+            return Some(told!([text], "{text}, like earlier ones", "{text}，与之前的步骤相似"));
         }
         Some(text)
     }

@@ -19,7 +19,7 @@ pub(super) fn named_parts(value: &Value) -> Vec<(TreeStep, &Value)> {
 }
 
 /// The part at a path, or null.
-pub(crate) fn at<'a>(mut value: &'a Value, path: &[TreeStep]) -> &'a Value {
+pub fn at<'a>(mut value: &'a Value, path: &[TreeStep]) -> &'a Value {
     for step in path {
         value = match step {
             TreeStep::Key(name) => &value[name],
@@ -62,7 +62,7 @@ pub(super) fn variant(value: &Value) -> Option<(&str, &Value)> {
 }
 
 /// `pending[0].job`.
-pub(super) fn path_text(path: &[TreeStep]) -> String {
+pub fn path_text(path: &[TreeStep]) -> String {
     let mut text = String::new();
     for step in path {
         match step {
@@ -88,17 +88,29 @@ pub(super) fn shortened(text: &str, room: usize) -> String {
     format!("{} …", &text[..end])
 }
 
-/// Prints values. Texts are in quotes, unless they are among these names of nodes.
+/// Prints values.
 #[derive(Clone, Copy)]
-pub(crate) struct Printer<'a>(pub &'a [String]);
+pub struct Printer<'a> {
+    /// The names of the nodes. Other texts are in quotes.
+    pub(super) names: &'a [String],
+    /// An item that is or holds one of these values is not left out.
+    pub(super) kept: &'a [Value],
+}
 
-impl Printer<'_> {
+impl<'a> Printer<'a> {
     /// The characters that a value may take, roughly.
     const ROOM: usize = 64;
     /// Each level within a value gets half the room, down to this.
     const LEAST_ROOM: usize = 2;
     /// A table with so few fields is a record, and loses none.
     const MOST_FIELDS: usize = 6;
+    /// A small number may be in every item, so only so many of those are kept.
+    const MOST_KEPT: usize = 4;
+
+    /// For a run whose nodes have these names.
+    pub fn new(names: &'a [String]) -> Printer<'a> {
+        Printer { names, kept: &[] }
+    }
 
     /// A long list or table keeps its first parts and its last one.
     pub fn value(self, value: &Value) -> String {
@@ -108,7 +120,7 @@ impl Printer<'_> {
     fn within(self, value: &Value, room: usize) -> String {
         match value {
             Value::Null => "none".to_owned(),
-            Value::String(name) if self.0.contains(name) => name.clone(),
+            Value::String(name) if self.names.contains(name) => name.clone(),
             Value::String(text) => Value::from(shortened(text, Self::ROOM)).to_string(),
             Value::Array(_) => format!("[{}]", self.parts(value, room)),
             Value::Object(_) => format!("{{{}}}", self.parts(value, room)),
@@ -124,20 +136,29 @@ impl Printer<'_> {
             TreeStep::Item(_) => self.within(part, room / 2),
         };
         let Some((last, others)) = all.split_last() else { return String::new() };
-        if room <= Self::LEAST_ROOM {
+        if room <= Self::LEAST_ROOM && !self.keeps(value) {
             return "…".to_owned();
         }
         let last = text(last);
         let mut told = String::new();
+        let mut is_full = false;
+        let mut kept = 0;
         for part in others {
-            let part = text(part);
-            if !is_record && !told.is_empty() && told.len() + part.len() + last.len() > room.max(Self::ROOM / 2) {
+            let fits = |part: &str| told.is_empty() || told.len() + part.len() + last.len() <= room.max(Self::ROOM / 2);
+            is_full = is_full || !is_record && !fits(&text(part));
+            let is_kept = is_full && kept < Self::MOST_KEPT && self.keeps(part.1);
+            kept += usize::from(is_kept);
+            if !is_full || is_kept {
+                told += &format!("{}, ", text(part));
+            } else if !told.ends_with("…, ") {
                 told += "…, ";
-                break;
             }
-            told += &format!("{part}, ");
         }
         told + &last
+    }
+
+    fn keeps(self, value: &Value) -> bool {
+        self.kept.contains(value) || !self.kept.is_empty() && parts(value).any(|part| self.keeps(part))
     }
 }
 
@@ -148,13 +169,20 @@ mod tests {
 
     #[test]
     fn texts_are_in_quotes_and_nodes_are_not() {
-        let printed = Printer(&["c2".to_owned()]).value(&json!({"by": "c2", "log": [1, null], "value": "c2 2"}));
+        let printed = Printer::new(&["c2".to_owned()]).value(&json!({"by": "c2", "log": [1, null], "value": "c2 2"}));
         assert_eq!(printed, r#"{by: c2, log: [1, none], value: "c2 2"}"#);
     }
 
     #[test]
+    fn an_ellipsis_spares_the_item_in_dispute() {
+        let log = Value::from_iter((1_000..1_040).map(|value| json!({"term": 1, "value": value})));
+        let printed = Printer { names: &[], kept: &[json!(1_020)] }.value(&log);
+        assert_eq!(printed, "[{term: 1, value: 1000}, …, {term: 1, value: 1020}, …, {term: 1, value: 1039}]");
+    }
+
+    #[test]
     fn nothing_is_cut_within_a_word() {
-        let printed = Printer(&[]).value(&json!((100_000..100_500).collect::<Vec<_>>()));
+        let printed = Printer::new(&[]).value(&json!((100_000..100_500).collect::<Vec<_>>()));
         assert!(printed.starts_with("[100000, 100001") && printed.ends_with("100006, …, 100499]"), "{printed}");
         assert_eq!(shortened("the leader is gone", 8), "the …");
     }

@@ -1,12 +1,16 @@
 //! Finds a field's last write: the latest event at its node that changed it. From there it traces back to that event's
 //! trigger and to the previous write.
 
-use super::{FieldShape, StateField, look};
+use super::code::State;
+use super::value::at;
+use super::{FieldShape, StateField, TreeStep, look};
+use netsplit_protocols::any::AnyWorld;
 use netsplit_run::{Recorded, Session};
 use netsplit_sim::causality::latest_at;
 use netsplit_sim::trace::{Trace, What};
 use netsplit_sim::{EventId, NodeId};
 use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value};
 use std::ops::Range;
 
 /// An event changed a field.
@@ -43,6 +47,40 @@ pub fn writes(session: &dyn Session, node: NodeId, field: &StateField, events: R
         }
     });
     writes
+}
+
+/// A node's variables after so many events, the durable ones among them. Nothing while it is down.
+pub fn variables_after(session: &dyn Session, node: NodeId, events: u32) -> Option<Map<String, Value>> {
+    let Recorded::Run(recording) = session.recorded() else { return None };
+    latest_at(session.trace(), node, events)?;
+    variables(&*recording.world_after(events), node, session.names())
+}
+
+fn variables(world: &dyn AnyWorld, node: NodeId, names: &[String]) -> Option<Map<String, Value>> {
+    let State { mut durable, volatile } = State::of(world, node, names)?;
+    durable.extend(volatile);
+    Some(durable)
+}
+
+/// The last of so many events that has changed anything at a path of [`variables_after`].
+pub fn last_change(session: &dyn Session, node: NodeId, path: &[TreeStep], mut events: u32) -> Option<EventId> {
+    let Recorded::Run(recording) = session.recorded() else { return None };
+    let part = |all: Map<String, Value>| at(&Value::Object(all), path).clone();
+    let mut found = None;
+    while found.is_none() && events > 0 {
+        let stretch = recording.stretch(events);
+        events = stretch.start;
+        let mut was = variables_after(session, node, events).map(part);
+        recording.watch(stretch, &mut |event, world| {
+            if world.latest(node) == event
+                && let Some(is) = variables(world, node, session.names()).map(part)
+                && was.replace(is) != was
+            {
+                found = Some(event);
+            }
+        });
+    }
+    found
 }
 
 /// The search for the latest write of a field among the first events of a run: backwards, a stretch at a time.

@@ -20,7 +20,9 @@ pub(super) fn Diagram() -> Html {
     let events = state.story().map(|why| why.events()).unwrap_or_default();
     let current = state.marked_event().filter(|event| events.contains(event));
     // The story opens at its beginning, although the run stands at its end. Only a step that the reader chose is told in full.
-    let is_chosen = state.lab.selection == current.map(Selection::Event) || current != events.last().copied();
+    // Beside code, it opens at the step whose lines are marked.
+    let is_selected = state.lab.selection == current.map(Selection::Event);
+    let is_chosen = is_selected || current != events.last().copied() || state.is_workbench();
     let chosen = if is_chosen { current } else { None };
     use_effect_with((chosen, state.ui.story_width), |(chosen, _)| {
         if let Some(event) = chosen {

@@ -19,10 +19,12 @@ pub(super) struct SourceFieldProps {
     /// Gets the line, from 1, whose number was clicked or in which Alt+Enter was pressed.
     #[prop_or_default]
     pub on_gutter: Callback<u32>,
+    /// Says what to show for the name under the pointer.
+    pub describe: Callback<String, Option<String>>,
 }
 
 #[component]
-pub(super) fn SourceField(SourceFieldProps { marks, on_gutter }: &SourceFieldProps) -> Html {
+pub(super) fn SourceField(SourceFieldProps { marks, on_gutter, describe }: &SourceFieldProps) -> Html {
     let app = use_app();
     let asked = app.clone();
     use_effect(move || give_focus(&asked));
@@ -31,7 +33,8 @@ pub(super) fn SourceField(SourceFieldProps { marks, on_gutter }: &SourceFieldPro
     let on_file = with_app(&app, |app, file| script_file::open(app, file, editor::put_text));
     html! {
         <div class="editor" onkeydown={with_app(&app, editor::key)} onpaste={with_app(&app, editor::paste)}>
-            <CodeField id={FIELD} {text} {settings} on_edit={with_app(&app, editor::write)} on_gutter={on_gutter.clone()} {on_file} />
+            <CodeField id={FIELD} {text} {settings} on_edit={with_app(&app, editor::write)} on_gutter={on_gutter.clone()}
+                describe={describe.clone()} {on_file} />
         </div>
     }
 }

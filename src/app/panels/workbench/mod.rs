@@ -12,6 +12,7 @@ mod status;
 mod step;
 mod task;
 mod toolbar;
+mod variables;
 
 use super::controls::{Tab, tabs};
 use super::divider::{Divider, Split};

@@ -26,8 +26,8 @@ const EARLIER: Words = words(
 );
 const OPEN_CURRENT: Words = words("Open the current exercise with my script", "用我的脚本打开当前版本的练习");
 const EARLIER_LAB: Words = words(
-    "This lab is from an earlier release, and keeps its own task and levels. The current levels are stricter.",
-    "这个实验来自较早的版本，仍使用它自己的任务和级别。当前版本的级别更严格。",
+    "This lab is from an earlier release, and keeps its own task and levels. The current levels may differ.",
+    "这个实验来自较早的版本，仍使用它自己的任务和级别。当前版本的级别可能不同。",
 );
 const OPEN_CURRENT_LAB: Words = words("Open the current lab with my code", "用我的代码打开当前版本的实验");
 const NO_ORIGINAL: Words = words(

@@ -20,6 +20,10 @@ const PAGE: usize = 100;
 const OUTPUT: Words = words("Output", "输出");
 const SCOPE: Words = words("of all nodes, up to this step", "所有节点，截至这一步");
 const EARLIER: Words = words("Show earlier output", "显示更早的输出");
+const STDOUT: Words = words(
+    "Maelstrom would refuse a console.log that is no message. Use console.error there.",
+    "Maelstrom 不接受不是消息的 console.log。在那里请改用 console.error。",
+);
 
 #[component]
 pub(super) fn Output() -> Html {
@@ -55,6 +59,9 @@ pub(super) fn Output() -> Html {
             </li>
         })
     };
+    let has_logged_to_stdout = state.programs.code(lab).is_some_and(|all| {
+        printed.iter().any(|(event, _)| all.get(event).is_some_and(|code| code.has_logged_to_stdout))
+    });
     let how = if state.editor.is_javascript { word::SOURCE_HOW } else { word::SCRIPT_HOW };
     html! {
         <section class={classes!("output", is_filled.then_some("filled"))} aria-label={language.of(OUTPUT)}>
@@ -63,6 +70,7 @@ pub(super) fn Output() -> Html {
                 <span class="faint">{ language.of(if last.is_some() { SCOPE } else { how }) }</span>
                 <span class="faint way-out large-only">{ language.of(word::LEAVE_EDITOR) }</span>
             </p>
+            if has_logged_to_stdout { <div class="output-remark">{ language.of(STDOUT) }</div> }
             <div class="output-lines" ref={list}>
                 if has_more { <button type="button" class="link" onclick={move |_| most.set(*most + PAGE)}>{ language.of(EARLIER) }</button> }
                 <ol>{ for printed.into_iter().rev().filter_map(line) }</ol>

@@ -65,7 +65,7 @@ pub const LONG: &[&str] = &[
     "bodies::all_messages_of_a_stretch",
     "building::a_node_on_the_real_tokio",
     "collections::queues_are_decided",
-    "every_failure_of_the_gallery_has_a_short_story",
+    "every_failure_of_the_gallery_has_its_faults_in_view",
     "exercises::every_first_version_fails",
     "exercises::right_solutions",
     "faults::every_rule_runs_under_faults",

@@ -28,10 +28,12 @@ pub fn is_current_runtime(wasm: &[u8]) -> bool {
 
 /// The file of `www/javascript/node` that runs a node.
 #[derive(Clone, Copy)]
-pub(crate) enum Entry {
+pub(crate) enum Entry<'a> {
     Main,
-    /// For a replay that reports handlers and calls.
-    Trace,
+    /// It only prints the main file with probes, as JSON.
+    Instrument,
+    /// For a replay that reports handlers, calls and variables. It takes what `Instrument` has printed.
+    Trace(&'a str),
     /// For a replay that reports which function is busy.
     Sample,
 }
@@ -40,12 +42,14 @@ pub(crate) enum Entry {
 pub(crate) fn arguments(bundle: &[u8], entry: Entry, launch: &Launch) -> Vec<String> {
     let file = match entry {
         Entry::Main => "./main.js",
-        Entry::Trace => "./trace.js",
+        Entry::Instrument => "./instrument.js",
+        Entry::Trace(_) => "./trace.js",
         Entry::Sample => "./sample.js",
     };
     let launch = serde_json::to_string(launch).unwrap_or_default();
-    vec![
-        format!("(host, program) => host(16, './start.js')(host, '{file}', program, {launch})"),
-        bundle::json(bundle).into(),
-    ]
+    let program = match entry {
+        Entry::Trace(instrumented) => format!("[{},{instrumented}]", bundle::json(bundle)),
+        _ => bundle::json(bundle).into(),
+    };
+    vec![format!("(host, program) => host(16, './start.js')(host, '{file}', program, {launch})"), program]
 }

@@ -2,6 +2,7 @@
 
 use netsplit_sim::{Bilingual, Localise, told};
 use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value};
 use std::ops::RangeInclusive;
 
 /// What a node's program did in one event. Of a program that is no JavaScript, only `printed` is known.
@@ -11,12 +12,49 @@ pub struct EventCode {
     pub handlers: Vec<Handler>,
     /// In their order, and equal ones once.
     pub calls: Vec<Call>,
+    /// The lines on which a statement began, ascending. Empty if the file is too large to watch.
+    pub statements: Vec<u32>,
+    /// The condition that has ended it, if it has left by an early `return`.
+    pub guard: Option<Guard>,
+    /// The top-level variables that it has changed, in order. The program's start has all. Nothing if they are unknown.
+    pub variables: Option<Vec<VariableChange>>,
+    /// Whether the program starts in it.
+    pub is_start: bool,
     /// Its lines of standard error, without those that show its state.
     pub printed: Vec<String>,
+    /// Whether some of these went to standard output, which only a lab tolerates.
+    pub has_logged_to_stdout: bool,
     /// The timer that expired; of several, the first that had an effect.
     pub timer: TimerName,
     /// The timer that is due next.
     pub next_timer: TimerName,
+}
+
+/// An `if` whose condition was true.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Guard {
+    /// The line of its `return`.
+    pub line: u32,
+    /// As it is written.
+    pub condition: String,
+}
+
+/// A variable's value after an event. A map is an object, and a set is an array.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct VariableChange {
+    /// The variable.
+    pub name: String,
+    /// As JSON, which takes far less room than a tree. Nothing if it holds no data, but a function or a timer.
+    pub json: Option<String>,
+    /// The last statement that ran and writes to that name. A change through another name has none.
+    pub line: Option<u32>,
+}
+
+impl VariableChange {
+    /// The value as a tree.
+    pub fn value(&self) -> Option<Value> {
+        serde_json::from_str(self.json.as_ref()?).ok()
+    }
 }
 
 /// A function that ran.
@@ -87,6 +125,24 @@ pub struct TimerName {
 }
 
 impl EventCode {
+    /// Brings the variables from before the event to after it. They are empty if they are unknown.
+    pub fn apply_to(&self, variables: &mut Map<String, Value>) {
+        if self.is_start || self.variables.is_none() {
+            variables.clear();
+        }
+        for change in self.variables.iter().flatten() {
+            match change.value() {
+                Some(value) => variables.insert(change.name.clone(), value),
+                None => variables.remove(&change.name),
+            };
+        }
+    }
+
+    /// What it has left in a variable, if it has changed that.
+    pub fn change_of(&self, variable: &str) -> Option<&VariableChange> {
+        self.variables.as_ref()?.iter().rfind(|change| change.name == variable)
+    }
+
     /// The line of an exception. Or else the handler's line that leads to its last reply, message or write of a file.
     /// `sent` is the kind of message that comes first; nothing if a kill has taken all back.
     pub fn main_line(&self, sent: Option<CallKind>) -> Option<u32> {

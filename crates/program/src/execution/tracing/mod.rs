@@ -1,8 +1,8 @@
-//! Finds the code that ran in each event of a node in JavaScript.
+//! Finds the code that ran in each event of a node in JavaScript, and the variables that it changed.
 //!
 //! Stack traces take instructions, so a run takes none. Its inputs are given to a second instance, in which `trace.js` reports
-//! handlers and calls. Each output is compared with the run's. From the first difference until the node restarts, its events
-//! have no lines.
+//! handlers, statements, calls and variables. Each output is compared with the run's. From the first difference until the node
+//! restarts, its events have none of these.
 
 pub(crate) mod code;
 mod replay;
@@ -45,7 +45,7 @@ impl Replays {
         let mut replay = if event.is_start() { Replay::start(deployment, execution) } else { running }?;
         let mut steps: Vec<_> = execution.steps.backwards().zip(reactions.iter().rev()).collect();
         steps.reverse();
-        let code = replay.event(&steps, &deployment.test)?;
+        let code = replay.event(&steps, deployment)?;
         self.0.insert(*node, replay);
         Some(code)
     }

@@ -1,14 +1,15 @@
 //! Repeats one life of a node with `trace.js`, and reads its reports.
 
-use super::code::{Call, EventCode, Handler, HandlerKind, TimerName};
+use super::code::{Call, EventCode, Guard, Handler, HandlerKind, TimerName, VariableChange};
 use crate::deployment::Deployment;
 use crate::execution::interpreter::Instance;
 use crate::execution::javascript::Entry;
 use crate::execution::reaction::Reaction;
 use crate::execution::{Execution, Step};
-use netsplit_maelstrom::Test;
 use netsplit_sim::Bilingual;
+use netsplit_wasi_types::Input;
 use serde::Deserialize;
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// What a report begins with. `trace.js` has the same.
@@ -23,6 +24,7 @@ enum Report {
     Call(Call),
     Expired(TimerName),
     Next(TimerName),
+    Ran { lines: Vec<u32>, guard: Option<Guard>, variables: Option<Vec<VariableChange>> },
 }
 
 /// An instance that has done the same as the run's node so far.
@@ -35,20 +37,27 @@ pub(super) struct Replay {
 impl Replay {
     /// Nothing for a program that is no JavaScript, and without an interpreter.
     pub fn start(deployment: &Deployment, execution: &Execution) -> Option<Replay> {
-        Some(Replay { instance: execution.start_replay(deployment, Entry::Trace)?, unfinished: String::new() })
+        let instrumented = deployment.module.instrumented.get_or_init(|| {
+            let output = execution.start_replay(deployment, Entry::Instrument).map(|mut it| it.step(&Input::default()));
+            output.and_then(|mut output| output.stdout.pop()).unwrap_or_else(|| "null".to_owned())
+        });
+        let instance = execution.start_replay(deployment, Entry::Trace(instrumented))?;
+        Some(Replay { instance, unfinished: String::new() })
     }
 
     /// Repeats the steps of one event. Nothing if one of them does not do what it did in the run.
-    pub fn event(&mut self, steps: &[(&Step, &Arc<Reaction>)], test: &Test) -> Option<EventCode> {
+    pub fn event(&mut self, steps: &[(&Step, &Arc<Reaction>)], deployment: &Deployment) -> Option<EventCode> {
         let mut code = EventCode::default();
         for (step, expected) in steps {
             let mut output = self.instance.step(&step.input());
             let reports = self.take_reports(&mut output.stderr);
-            if !are_alike(&Reaction::of(output, Default::default(), 0, test, |_, _| Bilingual::default()), expected) {
+            let reaction = Reaction::of(output, Default::default(), 0, deployment, |_, _| Bilingual::default());
+            if !are_alike(&reaction, expected) {
                 return None;
             }
             add(&mut code, reports);
         }
+        code.statements = Vec::from_iter(BTreeSet::from_iter(code.statements));
         // The top level runs at every start. Beside a handler, it matters only if it has an effect.
         let is_top = |it: &Handler| it.kind == HandlerKind::TopLevel;
         let is_handled = |line| code.handlers.iter().any(|it| !is_top(it) && it.lines.contains(line));
@@ -105,6 +114,13 @@ fn add(code: &mut EventCode, reports: Vec<Report>) {
             }
             Report::Expired(timer) if code.timer == TimerName::default() || !has_acted => code.timer = timer,
             Report::Next(timer) => code.next_timer = timer,
+            Report::Ran { lines, guard, variables } => {
+                if !lines.is_empty() {
+                    code.guard = guard;
+                }
+                code.statements.extend(lines);
+                code.variables = variables.map(|later| [code.variables.take().unwrap_or_default(), later].concat());
+            }
             Report::Handler(_) | Report::Call(_) | Report::Expired(_) => {}
         }
     }

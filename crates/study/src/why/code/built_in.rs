@@ -23,6 +23,13 @@ impl Code for BuiltIn<'_> {
         true
     }
 
+    /// A start only gives every variable its first value.
+    fn amend(&self, record: &mut Record) {
+        for event in record.events.iter_mut().filter(|event| event.input == Input::Start) {
+            event.changes.clear();
+        }
+    }
+
     fn wordings(&self, record: &Record, events: &[(EventId, Vec<Output>)]) -> Vec<Wording> {
         let mut all = Vec::new();
         for (event, _) in events {

@@ -9,33 +9,15 @@ use netsplit_run::script::PRINTED;
 use netsplit_run::state::tree;
 use netsplit_sim::{Bilingual, EventId, MsgId, NodeId};
 use serde_json::{Map, Value};
+use std::collections::BTreeSet;
 
 /// Something that an event did.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(in crate::why) enum Output {
     /// An index of its changes.
     Change(usize),
-    /// A field of a message.
-    Field(MsgId, &'static str),
     Message(MsgId),
     Answer,
-}
-
-/// Something that an event read.
-#[derive(Clone, PartialEq, Eq)]
-pub(in crate::why) enum Source {
-    Variable(String),
-    /// A field of its message or request.
-    Field(&'static str),
-}
-
-/// What an output depends on.
-#[derive(Default)]
-pub(in crate::why) struct Sources {
-    /// What it was computed from.
-    pub data: Vec<Source>,
-    /// What decided that it happened.
-    pub tested: Vec<Source>,
 }
 
 /// A node's variables.
@@ -56,7 +38,9 @@ pub(in crate::why) struct Wording {
     pub handler: Bilingual,
     /// The number and text of the line that had the output.
     pub line: Option<(u32, String)>,
-    /// A last clause, such as the condition that kept it from doing anything.
+    /// The conditions that have decided it, if it has changed nothing.
+    pub conditions: Vec<Bilingual>,
+    /// Whatever else there is to say.
     pub remark: Option<Bilingual>,
 }
 
@@ -79,9 +63,17 @@ pub(in crate::why) trait Code {
     }
     /// Corrects who sent, asked and answered what, where the trace has more than the nodes' own events.
     fn amend(&self, _record: &mut Record) {}
-    /// What an event read for an output, or for doing nothing. Nothing if that is unknown.
-    fn sources(&self, _record: &Record, _event: EventId, _output: Option<Output>) -> Option<Sources> {
-        None
+    /// Whether any of their variables are known.
+    fn has_variables(&self) -> bool {
+        true
+    }
+    /// Whether an event is at one of the test's services.
+    fn is_service(&self, _record: &Record, _event: EventId) -> bool {
+        false
+    }
+    /// The variables that an event is known to have read.
+    fn reads(&self, _record: &Record, _event: EventId) -> BTreeSet<String> {
+        BTreeSet::new()
     }
     /// The words for each of some events, with the outputs that matter first.
     fn wordings(&self, record: &Record, events: &[(EventId, Vec<Output>)]) -> Vec<Wording>;
@@ -89,7 +81,7 @@ pub(in crate::why) trait Code {
     fn change_text(&self, record: &Record, change: &Change) -> Option<Bilingual> {
         Some(change.text(record.printer()))
     }
-    /// The lines that ran in an event whose wording was asked for. With `in_full`, each is quoted.
+    /// The lines that ran in an event. With `in_full`, each is quoted.
     fn lines(&self, _event: EventId, _in_full: bool) -> Vec<Detail> {
         Vec::new()
     }

@@ -8,19 +8,20 @@ mod program;
 pub(crate) mod recording;
 mod script;
 
-pub(super) use interface::{Code, Output, Source, State};
+pub(super) use interface::{Code, Output, State};
 use netsplit_protocols::script::internal::running_design;
 use netsplit_run::internal::Capabilities;
 use netsplit_run::{Recorded, Session};
+use netsplit_sim::EventId;
 
-/// The code that the nodes of a run have.
-pub(super) fn code_of(session: &dyn Session) -> Box<dyn Code + '_> {
+/// The code that the nodes of a run have. It knows the events up to the `last`.
+pub(super) fn code_of(session: &dyn Session, last: EventId) -> Box<dyn Code + '_> {
     if let Recorded::Run(recording) = session.recorded() {
         if let Some(design) = running_design(recording) {
             return Box::new(script::Script::new(session, design));
         }
         if Capabilities::of(session.scenario()).is_maelstrom_test {
-            return Box::new(program::Program::new(session, recording));
+            return Box::new(program::Program::new(session, recording, last));
         }
     }
     Box::new(built_in::BuiltIn { session })

@@ -11,6 +11,10 @@ impl Code for Recording {
         true
     }
 
+    fn has_variables(&self) -> bool {
+        false
+    }
+
     fn wordings(&self, record: &Record, events: &[(EventId, Vec<Output>)]) -> Vec<Wording> {
         let mut all = Vec::new();
         for (event, _) in events {

@@ -1,6 +1,7 @@
-//! A simulated program with Maelstrom's services. Its variables are what it shows, and its files.
+//! A simulated program with Maelstrom's services. Its variables are what it shows, its files, and in JavaScript its
+//! top-level variables.
 
-use super::interface::{Code, Output, Source, Sources, State, Wording};
+use super::interface::{Code, Output, State, Wording};
 use super::maelstrom::{hide_clients, pair_replies, set_values};
 use crate::why::TreeStep;
 use crate::why::changes::Change;
@@ -11,15 +12,15 @@ use crate::why::value::{bare, contains, parts, shortened};
 use netsplit_protocols::any::AnyRecording;
 use netsplit_run::internal::held::main_source;
 use netsplit_run::program::internal::{
-    BEGIN_TIMER, CallKind, EventCode, FIRST, LOG, Loss, ROLE, TERM, WAKE_TIMER, code_of, loss_in, operation,
+    BEGIN_TIMER, CallKind, EventCode, FIRST, Guard, LOG, Loss, TERM, WAKE_TIMER, code_up_to, loss_in, operation,
 };
 use netsplit_run::program::maelstrom::internal::as_received;
 use netsplit_run::{Session, program};
 use netsplit_sim::trace::Fate;
 use netsplit_sim::{Bilingual, EventId, Localise, NodeId, told};
 use serde_json::{Map, Value};
-use std::cell::RefCell;
-use std::collections::BTreeMap;
+use std::cell::{OnceCell, RefCell};
+use std::collections::{BTreeMap, BTreeSet};
 
 /// A bundler can put a whole program into one line.
 const LONGEST_LINE: usize = 160;
@@ -31,12 +32,17 @@ pub(super) struct Program<'a> {
     source: Vec<String>,
     /// The handlers that a kill has interrupted.
     interrupted: BTreeMap<EventId, &'a Loss>,
-    /// The JavaScript that ran in the events whose wordings were asked for. Finding it takes a replay.
-    traced: RefCell<BTreeMap<EventId, EventCode>>,
+    /// The JavaScript that ran in the events up to the `last`. Finding it takes a replay.
+    traced: OnceCell<BTreeMap<EventId, EventCode>>,
+    last: EventId,
+    variables: RefCell<BTreeMap<NodeId, Variables>>,
 }
 
+/// A node's top-level variables, and the first event that they lack.
+type Variables = (Map<String, Value>, EventId);
+
 impl<'a> Program<'a> {
-    pub fn new(session: &'a dyn Session, recording: &'a dyn AnyRecording) -> Program<'a> {
+    pub fn new(session: &'a dyn Session, recording: &'a dyn AnyRecording, last: EventId) -> Program<'a> {
         let trace = session.trace();
         let mut interrupted = BTreeMap::new();
         for fault in trace.faults() {
@@ -47,10 +53,37 @@ impl<'a> Program<'a> {
         }
         let source = main_source(session.scenario()).unwrap_or_default();
         let source = source.lines().map(|line| shortened(line.trim(), LONGEST_LINE)).collect();
-        Program { session, recording, source, interrupted, traced: RefCell::default() }
+        Program {
+            session,
+            recording,
+            source,
+            interrupted,
+            traced: OnceCell::new(),
+            last,
+            variables: RefCell::default(),
+        }
     }
 
-    fn is_service(&self, node: NodeId) -> bool {
+    fn traced(&self) -> &BTreeMap<EventId, EventCode> {
+        self.traced.get_or_init(|| {
+            if self.source.is_empty() { BTreeMap::new() } else { code_up_to(self.recording, self.last) }
+        })
+    }
+
+    /// A node's top-level variables after an event. Events must be asked for in their order.
+    fn variables_after(&self, node: NodeId, event: EventId) -> Map<String, Value> {
+        let mut all = self.variables.borrow_mut();
+        let (variables, next) = all.entry(node).or_insert((Map::new(), EventId(0)));
+        for (earlier, code) in self.traced().range(*next..=event) {
+            if self.session.trace().event(*earlier).is_some_and(|row| row.node == node) {
+                code.apply_to(variables);
+            }
+        }
+        *next = event;
+        variables.clone()
+    }
+
+    fn runs_service(&self, node: NodeId) -> bool {
         ![program::CLIENT, program::NODE].contains(&part(self.session, node))
     }
 
@@ -60,7 +93,7 @@ impl<'a> Program<'a> {
 
     /// The variable of the key that a service is asked for.
     fn key(&self, record: &Record, event: EventId) -> Option<String> {
-        let request = record.received(event).filter(|message| self.is_service(message.to))?;
+        let request = record.received(event).filter(|message| self.runs_service(message.to))?;
         Some(key_variable(request.fields().get(KEY)?))
     }
 
@@ -80,10 +113,18 @@ impl Code for Program<'_> {
     fn state(&self, event: EventId, before: &State, mut inspected: State) -> Option<State> {
         // A program runs one event after its node has started.
         self.session.trace().lines_of(event).next()?;
-        let is_service = self.is_service(self.session.trace().event(event)?.node);
+        let node = self.session.trace().event(event)?.node;
+        let is_service = self.runs_service(node);
         let mut state = State::default();
         if let Some(Value::Object(shown)) = inspected.volatile.remove("state") {
             state.volatile = with_indexed_log(shown);
+        }
+        for (name, value) in self.variables_after(node, event) {
+            // A check names the entries of the shown log.
+            let is_shown_log = [LOG, FIRST].contains(&name.as_str()) && state.volatile.contains_key(FIRST);
+            if !is_shown_log {
+                state.volatile.insert(name, value);
+            }
         }
         for (name, text) in inspected.durable.iter().filter(|(_, text)| !text.is_null()) {
             let name = if is_service { key_variable(&parsed(name)) } else { file_variable(name) };
@@ -106,6 +147,14 @@ impl Code for Program<'_> {
             let first = first.max(before.get(FIRST).as_u64().unwrap_or(0));
             all.splice(..0, changed_entries(before.get(LOG), after.get(LOG), first));
         }
+        // What a node shows under another name is told once, under the name in its code.
+        let variables = self.variables.borrow();
+        let is_variable = |change: &Change| variables.values().any(|(known, _)| known.contains_key(change.variable()));
+        let own: Vec<Change> = all.iter().filter(|change| is_variable(change)).cloned().collect();
+        all.retain(|change| {
+            let is_copy = own.iter().any(|it| (&it.old, &it.new) == (&change.old, &change.new));
+            is_variable(change) || !is_copy || after.durable.contains_key(change.variable())
+        });
         // Files mostly repeat the shown state, unless they hold a number of their own.
         if all.iter().any(|change| after.volatile.contains_key(change.variable())) {
             let is_news = |change: &Change| {
@@ -150,9 +199,9 @@ impl Code for Program<'_> {
         record.messages.iter_mut().for_each(|message| message.description = None);
         pair_replies(record);
         hide_clients(record);
-        for event in &mut record.events {
-            event.becomes_leader =
-                event.changes.iter().any(|change| change.variable() == ROLE && change.new == "leader");
+        // A start only gives every variable its first value.
+        for event in record.events.iter_mut().filter(|event| event.input == Input::Start) {
+            event.changes.clear();
         }
         // A step cannot say what a variable holds if its changes are not told.
         for variables in record.variables.iter_mut().filter(|all| all.values().any(|it| !it.is_durable)) {
@@ -164,18 +213,19 @@ impl Code for Program<'_> {
         }
     }
 
-    fn sources(&self, record: &Record, event: EventId, _: Option<Output>) -> Option<Sources> {
-        Some(Sources { data: vec![Source::Variable(self.key(record, event)?)], tested: Vec::new() })
+    fn is_service(&self, record: &Record, event: EventId) -> bool {
+        record[event].node.is_some_and(|node| self.runs_service(node))
+    }
+
+    fn reads(&self, record: &Record, event: EventId) -> BTreeSet<String> {
+        BTreeSet::from_iter(self.key(record, event))
     }
 
     fn wordings(&self, record: &Record, events: &[(EventId, Vec<Output>)]) -> Vec<Wording> {
-        let mut traced = self.traced.borrow_mut();
-        if !self.source.is_empty() && traced.is_empty() {
-            *traced = code_of(self.recording, &events.iter().map(|(event, _)| *event).collect::<Vec<_>>());
-        }
+        let unknown = EventCode::default();
         let mut all = Vec::new();
         for (event, outputs) in events {
-            let code = traced.get(event).cloned().unwrap_or_default();
+            let code = self.traced().get(event).unwrap_or(&unknown);
             let mut wording = Wording::default();
             if record[*event].input == Input::Timer(WAKE_TIMER) {
                 wording.timer = Some(code.timer.localise());
@@ -185,7 +235,18 @@ impl Code for Program<'_> {
                 let has_loss = outputs.iter().any(|it| matches!(it, Output::Message(id) if record[*id].is_lost));
                 let preferred = if has_loss { CallKind::Send } else { CallKind::Reply };
                 let sent = (!record[*event].sent.is_empty()).then_some(preferred);
-                wording.line = code.main_line(sent).and_then(|number| self.line(number));
+                let writer = outputs.iter().find_map(|output| match output {
+                    Output::Change(nth) => code.change_of(record[(*event, *nth)].variable())?.line,
+                    _ => None,
+                });
+                let guard = code.guard.as_ref().filter(|_| record[*event].changes_nothing);
+                let throws = code.calls.iter().any(|call| call.kind == CallKind::Throw);
+                let line = writer.or(guard.map(|it| it.line)).filter(|_| !throws).or(code.main_line(sent));
+                wording.line = line.and_then(|number| self.line(number));
+                if let Some(Guard { condition, .. }) = guard {
+                    let condition = shortened(&Vec::from_iter(condition.split_whitespace()).join(" "), LONGEST_LINE);
+                    wording.conditions.push(told!("`{condition}` is true", "`{condition}` 为真"));
+                }
             }
             if record.received(*event).is_some()
                 && record.before(*event).next().is_some_and(|it| record.crash_before(it).is_some())
@@ -215,7 +276,7 @@ impl Code for Program<'_> {
     }
 
     fn lines(&self, event: EventId, _in_full: bool) -> Vec<Detail> {
-        let code = self.traced.borrow().get(&event).cloned().unwrap_or_default();
+        let code = self.traced().get(&event).cloned().unwrap_or_default();
         let mut all: Vec<_> =
             code.handlers.iter().map(|it| Detail::new(told!("runs", "运行"), it.localise())).collect();
         for (number, text) in code.lines().into_iter().filter_map(|(number, _)| self.line(number)) {

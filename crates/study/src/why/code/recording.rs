@@ -286,7 +286,8 @@ impl<'a> Reader<'a> {
         if matches!(kind, Partition | Heal | Cut) {
             record.events[self.event.index()].node = None;
         }
-        record.faults.push(Fault { event: self.event, kind, nodes, message: None, sides, is_unusual: false, text });
+        let event = self.event;
+        record.faults.push(Fault { event, kind, nodes, message: None, sides, is_unusual: false, is_move: false, text });
         Some(Input::Fault(record.faults.len() - 1))
     }
 }

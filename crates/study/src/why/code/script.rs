@@ -1,7 +1,7 @@
-//! A script. It says which line had each output, and what that line read.
+//! A script. It says which line had each output, what it read, and which conditions decided.
 
 use super::built_in::narration;
-use super::interface::{Code, Output, Source, Sources, Wording};
+use super::interface::{Code, Output, Wording};
 use crate::why::record::{Input, Record};
 use crate::why::text::{Detail, listed, same};
 use netsplit_protocols::script::internal::{self as script, Effect, Flow, flow};
@@ -11,6 +11,9 @@ use netsplit_run::script::{Design, SourceLine};
 use netsplit_sim::{Bilingual, EventId, told};
 use std::collections::BTreeSet;
 use std::sync::Arc;
+
+/// So many conditions of a step are told.
+const MOST_CONDITIONS: usize = 3;
 
 pub(super) struct Script<'a> {
     session: &'a dyn Session,
@@ -43,11 +46,46 @@ impl<'a> Script<'a> {
         if let Some(effect) = outputs.iter().find_map(|output| effects(&flow, record, event, *output).pop()) {
             wording.line = self.design.line(effect.line).map(|line| (line.row, line.text));
         }
-        if !record.has_effect(event) {
-            let path = self.path(event);
-            wording.remark = path.iter().rev().find_map(|line| outcome(&path, line));
+        let is_asked = matches!(record[event].input, Input::Message(_) | Input::Request(_));
+        if record[event].changes_nothing && (is_asked || !record.has_effect(event)) {
+            wording.conditions = self.conditions(record, event);
         }
         wording
+    }
+
+    /// The last condition of each line of a handler, and of the functions that those call. It has decided that line.
+    fn conditions(&self, record: &Record, event: EventId) -> Vec<Bilingual> {
+        let path = self.path(event);
+        let block = |row: u32| self.design.program.lines.iter().rfind(|it| it.row < row).map_or("", |it| &it.block);
+        let mut deciding: Vec<&SourceLine> = Vec::new();
+        for condition in path.iter().filter(|line| line.outcome.is_some()) {
+            deciding.retain(|earlier| earlier.row != condition.row);
+            deciding.push(condition);
+        }
+        let handler = path.first().map_or("", |first| block(first.row));
+        let own: Vec<&str> = deciding.iter().filter(|it| block(it.row) == handler).map(|it| it.text.as_str()).collect();
+        deciding.retain(|condition| {
+            let function = names(block(condition.row)).nth(1);
+            own.is_empty()
+                || block(condition.row) == handler
+                || own.iter().any(|it| names(it).any(|it| Some(it) == function))
+        });
+        let read = self.reads(record, event);
+        let mut all = Vec::new();
+        for condition in &deciding[deciding.len().saturating_sub(MOST_CONDITIONS)..] {
+            let mut values = Vec::new();
+            for name in read.iter().filter(|name| names(&condition.text).any(|it| it == *name)) {
+                values.extend(
+                    record.value(event, name).map(|it| same(format!("{name} = {}", record.printer().value(it)))),
+                );
+            }
+            let (outcome, values) = (outcome(&path, condition).unwrap_or_default(), listed(&values));
+            all.push(match values.en.is_empty() {
+                true => outcome,
+                false => told!([outcome, values], "{outcome}, with {values}", "{outcome}（此时 {values}）"),
+            });
+        }
+        all
     }
 }
 
@@ -66,20 +104,15 @@ impl Code for Script<'_> {
         }
     }
 
-    fn sources(&self, record: &Record, event: EventId, output: Option<Output>) -> Option<Sources> {
+    fn reads(&self, _record: &Record, event: EventId) -> BTreeSet<String> {
         let flow = self.flow(event);
-        let mut data = BTreeSet::new();
-        let mut tested = BTreeSet::new();
-        match output {
-            None => tested.extend(&flow.tested),
-            Some(output) => {
-                for effect in effects(&flow, record, event, output) {
-                    data.extend(&effect.data);
-                    tested.extend(&effect.tested);
-                }
+        let mut all = BTreeSet::new();
+        for source in flow.effects.iter().flat_map(|effect| &effect.data).chain(&flow.tested) {
+            if let script::Source::Variable(name) = source {
+                all.insert((*name).to_owned());
             }
         }
-        Some(Sources { data: data.iter().map(source).collect(), tested: tested.iter().map(source).collect() })
+        all
     }
 
     fn wordings(&self, record: &Record, events: &[(EventId, Vec<Output>)]) -> Vec<Wording> {
@@ -110,18 +143,15 @@ impl Code for Script<'_> {
 fn effects<'f>(flow: &'f Flow, record: &Record, event: EventId, output: Output) -> Vec<&'f Effect> {
     let wanted = match output {
         Output::Change(nth) => script::Output::Variable(record[(event, nth)].variable()),
-        Output::Field(id, field) => script::Output::Field(&record[id].kind, field),
         Output::Message(id) => script::Output::Message(&record[id].kind),
         Output::Answer => script::Output::Answer,
     };
     flow.effects.iter().filter(|effect| effect.output == wanted).collect()
 }
 
-fn source(source: &script::Source) -> Source {
-    match source {
-        script::Source::Variable(name) => Source::Variable((*name).to_owned()),
-        script::Source::Field(name) => Source::Field(name),
-    }
+/// The words of some code.
+fn names(code: &str) -> impl Iterator<Item = &str> {
+    code.split(|letter: char| !letter.is_alphanumeric() && letter != '_')
 }
 
 /// How a condition of a path came out. Nothing for a line.

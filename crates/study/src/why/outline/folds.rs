@@ -1,42 +1,27 @@
 //! Decides which steps stay in view. The others are folded into the next one that does.
 
-use super::steps::{FAR, NEAR, Outline, RELATED};
-use crate::why::record::Input;
-use netsplit_sim::EventId;
+use super::steps::{Chosen, Importance, Outline};
 use netsplit_text::internal::SharedSort;
 use std::cmp::Reverse;
 
-impl Outline<'_> {
-    /// Leaves about so many `lines`. The required steps stay in view whatever their number, and the near ones may take
-    /// half as many lines again.
-    pub fn fold(&mut self, lines: usize) {
-        let mut ranked: Vec<_> = self.steps.keys().map(|event| (self.rank(*event), Reverse(*event))).collect();
-        ranked.shared_sort_by_key(|it| *it);
-        for (nth, (rank, Reverse(event))) in ranked.into_iter().enumerate() {
-            let is_shown = rank == 0 || nth < lines || rank <= NEAR && nth < lines.saturating_add(lines / 2);
-            self.steps.entry(event).or_default().is_folded = !is_shown;
-        }
-    }
+/// A story is short if it has at most so many steps without its repetitions.
+const SHORT: usize = 40;
 
-    /// A step's distance, and more if it only passes something on: the steps before and after it tell that.
-    fn rank(&self, event: EventId) -> u32 {
-        let record = self.record;
-        let step = &self.steps[&event];
-        let is_last = self.steps.range(event..).nth(1).is_none();
-        let is_reaction = matches!(record[event].input, Input::Message(_) | Input::Timer(_));
-        let only_sends = record[event].changes.is_empty() && step.reads.is_empty() && !record[event].sent.is_empty();
-        let has_loss = step.messages().iter().any(|id| record[*id].is_lost);
-        if is_last || step.distance == 0 {
-            0
-        } else if is_reaction
-            && !has_loss
-            && step.repeats == 0
-            && (step.distance > NEAR || record.received(event).is_none())
-            && (only_sends || record.is_at_client(event))
-        {
-            step.distance + if record.received(event).is_some() { RELATED } else { FAR }
-        } else {
-            step.distance
+impl Outline<'_> {
+    /// Folds the repetitions, and in a long story the quiet steps. With `most_steps`, it leaves about so many instead.
+    /// The required steps and the last one always stay in view.
+    pub fn fold(&mut self, most_steps: Option<usize>) {
+        let is_news = |step: &Chosen| step.matters() || !step.is_repetition;
+        let usual = match self.steps.values().filter(|step| is_news(step)).count() {
+            count @ ..=SHORT => count,
+            _ => self.steps.values().filter(|step| step.matters()).count(),
+        };
+        let last = self.steps.keys().next_back().copied();
+        let mut ranked: Vec<_> = self.steps.iter_mut().collect();
+        ranked.shared_sort_by_key(|(event, step)| (!is_news(step), step.importance, Reverse(**event)));
+        for (nth, (event, step)) in ranked.into_iter().enumerate() {
+            let is_fixed = step.importance == Importance::Required || Some(*event) == last;
+            step.is_folded = !is_fixed && nth >= most_steps.unwrap_or(usual);
         }
     }
 }

@@ -1,14 +1,11 @@
-//! Chooses the steps of a story. Each part adds events to the [`Outline`], with their distance from the failure.
+//! Chooses the steps of a story, and those that stay in view. Each part adds events to the [`Outline`].
 
-pub(super) mod conflicts;
-pub(super) mod folds;
-pub(super) mod gaps;
-pub(super) mod origin;
-mod recorded;
-pub(super) mod slice;
-pub(super) mod spread;
+mod contradiction;
+mod faults;
+mod folds;
+pub(super) mod losses;
+mod run;
 pub(super) mod steps;
-mod variables;
 pub(super) mod waits;
 
 pub(super) use steps::Outline;

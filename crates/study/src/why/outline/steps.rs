@@ -5,32 +5,31 @@ use crate::why::record::{ChangeId, Input, Record};
 use netsplit_sim::{EventId, MsgId};
 use std::collections::BTreeMap;
 
-/// Distances from the failure. The nearest steps stay in view, and the others are folded.
-pub(in crate::why) const REQUIRED: u32 = 0;
-pub(in crate::why) const NEAR: u32 = 1;
-pub(in crate::why) const CLOSE: u32 = 2;
-pub(in crate::why) const RELATED: u32 = 3;
-pub(in crate::why) const FAR: u32 = 6;
-/// The step only closes a gap between others.
-pub(in crate::why) const BACKGROUND: u32 = 10;
-
-/// A token that goes round for ever has no first sender. So with this many steps, no more gaps are closed.
+/// A token that goes round for ever has no first sender. So with this many steps, only required ones are added.
 const MOST_STEPS: usize = 2_000;
+
+/// How much a step matters, the most first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
+pub(in crate::why) enum Importance {
+    /// It is never folded: a fault, a change to a value in dispute, or a step that a sentence names.
+    Required,
+    /// The failure needs it, or may. It is folded only as a repetition.
+    Needed,
+    /// It is folded in a long story.
+    #[default]
+    Quiet,
+}
 
 /// An event that is a step.
 #[derive(Default)]
 pub(in crate::why) struct Chosen {
-    pub distance: u32,
-    /// What it did that matters, the most important first.
+    pub importance: Importance,
+    /// What it did that bears on the contradiction, the most important first.
     pub outputs: Vec<Output>,
-    /// The variables that it read for that.
-    pub reads: Vec<String>,
     /// The other events that it tells: a restart's crash, and the faults that hit its messages or its timer.
     pub faults: Vec<EventId>,
-    /// How often its node does the same again while something waits.
-    pub repeats: u32,
-    /// A timer that it stops, if something waits afterwards.
-    pub stopped: Option<&'static str>,
+    /// Whether an earlier step has done the same.
+    pub is_repetition: bool,
     pub is_conflict: bool,
     pub is_folded: bool,
 }
@@ -46,27 +45,35 @@ pub(in crate::why) struct Outline<'a> {
 }
 
 impl Outline<'_> {
-    /// Makes an event a step, or brings it nearer. Nothing for an event that no story tells.
-    pub fn add(&mut self, event: EventId, output: Option<Output>, distance: u32) -> Option<&mut Chosen> {
-        let is_full = distance >= BACKGROUND && self.steps.len() >= MOST_STEPS && !self.steps.contains_key(&event);
-        if is_full || event > self.end || self.record[event].input == Input::Outside {
+    /// Makes an event a step, or a more important one. Nothing for an event that no story tells.
+    pub fn add(&mut self, event: EventId, output: Option<Output>, importance: Importance) -> Option<&mut Chosen> {
+        let is_full = self.steps.len() >= MOST_STEPS && !self.steps.contains_key(&event);
+        if is_full && importance != Importance::Required
+            || event > self.end
+            || self.record[event].input == Input::Outside
+        {
             return None;
         }
-        let step = self.steps.entry(self.record.handler(event)).or_insert(Chosen { distance, ..Chosen::default() });
+        let step = self.steps.entry(self.record.handler(event)).or_default();
         if let Some(output) = output.filter(|output| !step.outputs.contains(output)) {
-            step.outputs.insert(if distance < step.distance { 0 } else { step.outputs.len() }, output);
+            step.outputs.insert(if importance < step.importance { 0 } else { step.outputs.len() }, output);
         }
-        step.distance = step.distance.min(distance);
+        step.importance = step.importance.min(importance);
         Some(step)
     }
 
-    pub fn add_change(&mut self, (event, nth): ChangeId, distance: u32) {
-        self.add(event, Some(Output::Change(nth)), distance);
+    /// Makes an event a step that is never folded.
+    pub fn require(&mut self, event: EventId) -> Option<&mut Chosen> {
+        self.add(event, None, Importance::Required)
     }
 
-    pub fn add_sender(&mut self, id: MsgId, distance: u32) {
+    pub fn require_change(&mut self, (event, nth): ChangeId) -> Option<&mut Chosen> {
+        self.add(event, Some(Output::Change(nth)), Importance::Required)
+    }
+
+    pub fn add_sender(&mut self, id: MsgId, importance: Importance) {
         if let Some(sender) = self.record[id].sender {
-            self.add(sender, Some(Output::Message(self.record.original(id))), distance);
+            self.add(sender, Some(Output::Message(self.record.original(id))), importance);
         }
     }
 
@@ -79,10 +86,6 @@ impl Outline<'_> {
         Some(*self.steps.iter().rfind(|(_, step)| step.is_conflict)?.0)
     }
 
-    pub fn is_needed(&self, event: EventId) -> bool {
-        self.needed.is_some_and(|needed| needed.binary_search(&event).is_ok())
-    }
-
     /// The number of the step that tells an event, from 1.
     pub fn number(&self, event: EventId) -> Option<usize> {
         self.record.events.get(event.index())?;
@@ -92,17 +95,14 @@ impl Outline<'_> {
 }
 
 impl Chosen {
+    /// Whether it stays in view even in a long story.
+    pub fn matters(&self) -> bool {
+        self.importance == Importance::Required || self.importance == Importance::Needed && !self.is_repetition
+    }
+
     /// Its messages that matter.
-    pub fn messages(&self) -> Vec<MsgId> {
-        let mut all = Vec::new();
-        for output in &self.outputs {
-            if let Output::Message(id) | Output::Field(id, _) = output
-                && !all.contains(id)
-            {
-                all.push(*id);
-            }
-        }
-        all
+    pub fn messages(&self) -> impl Iterator<Item = MsgId> {
+        self.outputs.iter().filter_map(|output| if let Output::Message(id) = output { Some(*id) } else { None })
     }
 
     /// The indexes of its changes that matter.

@@ -25,6 +25,8 @@ pub(super) struct Record {
     pub faults: Vec<Fault>,
     /// For each node, its variables by name.
     pub variables: Vec<BTreeMap<String, Variable>>,
+    /// The values in dispute, which no ellipsis may hide.
+    pub disputed: Vec<Value>,
 }
 
 /// What an event did. A crash changes nothing: the restart changes what differs from before the crash.
@@ -45,7 +47,6 @@ pub(super) struct Event {
     pub waits_for_disk: bool,
     /// A timer that ran before it, and does not after it.
     pub stopped: Option<&'static str>,
-    pub becomes_leader: bool,
 }
 
 /// What sets an event off.
@@ -88,6 +89,7 @@ pub(super) struct Message {
 }
 
 /// A fault or a repair.
+#[derive(Clone)]
 pub(super) struct Fault {
     pub event: EventId,
     pub kind: InterventionKind,
@@ -97,6 +99,8 @@ pub(super) struct Fault {
     pub sides: Vec<u16>,
     /// Whether a crash has interrupted a handler, or damaged a file.
     pub is_unusual: bool,
+    /// Whether it only delivers a message or fires a timer in a run that is played by hand.
+    pub is_move: bool,
     pub text: Bilingual,
 }
 
@@ -162,9 +166,10 @@ impl Fault {
         matches!(self.kind, InterventionKind::Crash | InterventionKind::Wipe)
     }
 
-    /// Whether it only lets something happen sooner.
-    pub fn is_scheduling(&self) -> bool {
-        matches!(self.kind, InterventionKind::Deliver | InterventionKind::Fire)
+    /// Whether it is of a kind that a repair ends.
+    pub fn can_last(&self) -> bool {
+        use InterventionKind::{Cut, Partition, Pause};
+        !self.is_repair() && (self.is_crash() || matches!(self.kind, Cut | Partition | Pause))
     }
 
     /// Whether messages on a link are lost while it lasts.
@@ -176,7 +181,7 @@ impl Fault {
 
 impl Record {
     pub fn printer(&self) -> Printer<'_> {
-        Printer(&self.names)
+        Printer { names: &self.names, kept: &self.disputed }
     }
 
     pub fn name(&self, node: NodeId) -> &str {
@@ -312,10 +317,5 @@ impl Record {
             }
         }
         found
-    }
-
-    /// The last change of a place at an event's node before that event.
-    pub fn last_change(&self, event: EventId, path: &[TreeStep]) -> Option<ChangeId> {
-        self.changes_of(self[event].node?, path, EventId(0)..event).pop()
     }
 }

@@ -67,7 +67,7 @@ impl Outcome {
 impl Request {
     /// It writes the last field that its protocol declares, unless that is the key.
     pub fn of(session: &dyn Session, op: &OpNow) -> Request {
-        let printer = Printer(session.names());
+        let printer = Printer::new(session.names());
         let (name, fields) = variant(&op.op).unwrap_or(("", &op.op));
         let arguments: Vec<(&str, &Value)> = match session.about().ops.iter().find(|form| form.name == name) {
             Some(form) => form.fields.iter().map(|field| (field.name, &fields[field.name])).collect(),

@@ -40,12 +40,11 @@ fn with_content(Message { kind, .. }: &Message, content: &str) -> String {
 }
 
 /// Some messages, the equal ones together: `vote to n1, n2, and to n3 (lost)`. A fate counts up to the event `end`.
-pub(in crate::why) fn sent_text(record: &Record, sent: &[MsgId], in_full: &[MsgId], end: EventId) -> Vec<Bilingual> {
+pub(in crate::why) fn sent_text(record: &Record, sent: &[MsgId], in_full: bool, end: EventId) -> Vec<Bilingual> {
     let mut groups: Vec<(Bilingual, Bilingual, BTreeSet<NodeId>)> = Vec::new();
     for id in sent {
         let message = &record[*id];
-        let is_equal = |other: &MsgId| record[*other].kind == message.kind && record[*other].json == message.json;
-        let what = if in_full.iter().any(is_equal) { message_text(record, message) } else { same(&message.kind) };
+        let what = if in_full { message_text(record, message) } else { same(&message.kind) };
         let fate = fate(record, *id, end);
         if let Some((.., receivers)) = groups.iter_mut().find(|group| group.0 == what && group.1 == fate) {
             receivers.insert(message.to);
@@ -54,7 +53,7 @@ pub(in crate::why) fn sent_text(record: &Record, sent: &[MsgId], in_full: &[MsgI
             groups.insert(place, (what, fate, BTreeSet::from([message.to])));
         }
     }
-    let mut told = Vec::new();
+    let mut told: Vec<Bilingual> = Vec::new();
     for (nth, (what, fate, receivers)) in groups.iter().enumerate() {
         let to = listed(&at_most(receivers.iter().map(|to| same(record.name(*to))).collect(), MOST_RECEIVERS, NODES));
         let fate = match receivers.len() {
@@ -62,13 +61,11 @@ pub(in crate::why) fn sent_text(record: &Record, sent: &[MsgId], in_full: &[MsgI
             1 => told!([fate], " ({fate})", "（{fate}）"),
             _ => told!([fate], " (each {fate})", "（均{fate}）"),
         };
-        told.push(if nth == 0 {
-            told!([what, to, fate], "{what} to {to}{fate}", "{what} 给 {to}{fate}")
-        } else if groups[nth - 1].0 == *what {
-            told!([to, fate], "and to {to}{fate}", "也发给 {to}{fate}")
-        } else {
-            told!([what, to, fate], "and {what} to {to}{fate}", "以及 {what} 给 {to}{fate}")
-        });
+        let text = match told.pop_if(|_| groups[nth - 1].0 == *what) {
+            Some(equal) => told!([equal, to, fate], "{equal}, and to {to}{fate}", "{equal}，也发给 {to}{fate}"),
+            None => told!([what, to, fate], "{what} to {to}{fate}", "{what} 给 {to}{fate}"),
+        };
+        told.push(text);
     }
     told
 }

@@ -1,5 +1,6 @@
 //! Puts an outline into words.
 
+pub(super) mod inputs;
 pub(super) mod messages;
 pub(super) mod remarks;
 pub(super) mod steps;

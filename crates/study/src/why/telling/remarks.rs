@@ -1,65 +1,37 @@
-//! The sentences around the steps: where the failure begins, and who waits for what.
+//! The sentences around the steps: where a value is lost, and who waits for what.
 
 use crate::why::outline::Outline;
-use crate::why::outline::origin::Origin;
+use crate::why::outline::losses::Loss;
 use crate::why::outline::waits::Wait;
 use crate::why::record::Record;
 use crate::why::record::request::Outcome;
 use crate::why::text::{NODES, Sentence, at_most, clauses, listed, same};
 use netsplit_protocols::script::internal::{Reads, lines_that_set, running_design};
 use netsplit_run::{Recorded, Session};
-use netsplit_sim::{Bilingual, EventId, NodeId, Span, told};
+use netsplit_sim::{Bilingual, EventId, MsgId, NodeId, Span, told};
 use std::collections::{BTreeMap, BTreeSet};
 
-pub(in crate::why) fn origin_text(outline: &Outline, event: EventId, origin: Origin) -> Option<Bilingual> {
+pub(in crate::why) fn loss_text(outline: &Outline, event: EventId, loss: Loss) -> Option<Bilingual> {
     let record = outline.record;
     let step = outline.number(event)?;
     let node = record.name(record[event].node?);
-    Some(match origin {
-        Origin::Bug => told!("The bug acts in step {step}.", "缺陷在第 {step} 步起作用。"),
-        Origin::DeadEnd(it) => {
-            told!("`{}` gets no further than step {step}.", "`{}` 到第 {step} 步就没有下文了。", it.text)
-        }
-        Origin::Dropped(it) => {
+    Some(match loss {
+        Loss::Dropped(it) => {
             told!("{node} loses the value of `{}` in step {step}.", "{node} 在第 {step} 步丢掉了 `{}` 的值。", it.text)
         }
-        Origin::Overwritten(it) => {
-            told!(
-                "In step {step}, {node} sends the write that replaces the value of `{}`.",
-                "{node} 在第 {step} 步发出的写入覆盖了 `{}` 的值。",
-                it.text
-            )
-        }
-        Origin::Unsaved(it) => told!(
-            "{node} crashes in step {step}, before it has stored or sent the value of `{}`.",
-            "{node} 在第 {step} 步崩溃，此前还没有保存或发出 `{}` 的值。",
+        Loss::Overwritten(it) => told!(
+            "In step {step}, {node} sends the write that replaces the value of `{}`.",
+            "{node} 在第 {step} 步发出的写入覆盖了 `{}` 的值。",
             it.text
         ),
-        Origin::Ignored(it) => told!(
-            "{node} gets the value of `{}` in step {step}, but it is missing in the end.",
-            "{node} 在第 {step} 步收到了 `{}` 的值，最后却缺少它。",
-            it.text
-        ),
-        Origin::Lost(it, id) => told!(
+        Loss::Undelivered(it, id) => told!(
             "Step {step} sends the value of `{}` to {} for the last time, and that message is lost.",
             "第 {step} 步最后一次把 `{}` 的值发给 {}，而这条消息丢失了。",
             it.text,
             record.name(record[id].to)
         ),
-        Origin::Forgotten(change) => {
+        Loss::Forgotten(change) => {
             told!("{node} forgets {} in step {step}.", "{node} 在第 {step} 步忘记了 {}。", record[change].place())
-        }
-        Origin::Restored(change) => told!(
-            "In step {step}, {node} has {} again, but not as before its crash.",
-            "在第 {step} 步，{node} 又有了 {}，但与崩溃前不同。",
-            record[change].place()
-        ),
-        Origin::Made if outline.last_conflict() == Some(event) => {
-            told!("The contradiction arises in step {step}.", "矛盾产生于第 {step} 步。")
-        }
-        Origin::Made => {
-            let last = outline.number(outline.last_conflict()?)?;
-            told!("The value of step {last} comes from step {step}.", "第 {last} 步的值来自第 {step} 步。")
         }
     })
 }
@@ -73,7 +45,7 @@ pub(in crate::why) fn waits_text(outline: &Outline, waits: &[Wait]) -> Vec<Sente
     all
 }
 
-fn wait_text(outline: &Outline, Wait { request, last_sent, unanswered, .. }: &Wait) -> Option<Bilingual> {
+fn wait_text(outline: &Outline, Wait { request, last_sent, unanswered }: &Wait) -> Option<Bilingual> {
     let record = outline.record;
     let mut later = record.faults.iter().filter(|fault| fault.event > request.asked && fault.nodes == [request.node]);
     let why = match unanswered.first().or(last_sent.first()).map(|id| &record[*id]) {
@@ -108,10 +80,28 @@ fn wait_text(outline: &Outline, Wait { request, last_sent, unanswered, .. }: &Wa
     let text = &request.text;
     let step = outline.number(request.asked)?;
     let waited = Span::millis(record[outline.end].at.since(record[request.asked].at).0 / 1_000_000);
+    let receiver = unanswered.first().and_then(|id| receiver_text(outline, *id)).unwrap_or_default();
     Some(told!(
-        [why],
-        "{node} has not answered `{text}` of step {step} after {waited}: {why}.",
-        "{node} 过了 {waited} 仍未响应第 {step} 步的 `{text}`：{why}。"
+        [why, receiver],
+        "{node} has not answered `{text}` of step {step} after {waited}: {why}.{receiver}",
+        "{node} 过了 {waited} 仍未响应第 {step} 步的 `{text}`：{why}。{receiver}"
+    ))
+}
+
+/// What the receiver of a message does with it, if that is nothing. It begins with a space.
+fn receiver_text(outline: &Outline, id: MsgId) -> Option<Bilingual> {
+    let record = outline.record;
+    let arrival = record[id].arrival.filter(|it| record[*it].changes_nothing && !record.has_effect(*it))?;
+    let (node, step) = (record.name(record[id].to), outline.number(arrival)?);
+    let conditions = clauses(&outline.code.wordings(record, &[(arrival, Vec::new())]).pop()?.conditions);
+    if conditions.en.is_empty() {
+        return (!outline.code.has_hidden_state())
+            .then(|| told!(" {node} ignores it in step {step}.", "{node} 在第 {step} 步忽略了它。"));
+    }
+    Some(told!(
+        [conditions],
+        " {node} ignores it in step {step}: {conditions}.",
+        "{node} 在第 {step} 步忽略了它：{conditions}。"
     ))
 }
 
@@ -161,7 +151,7 @@ pub(in crate::why) fn sums_text(outline: &Outline) -> Option<Bilingual> {
     for request in outline.record.requests.iter().filter(|request| request.outcome == Outcome::Served) {
         for written in request.writes.iter().filter(|written| written.is_delta) {
             *sums.entry(request.node).or_default() += written.value.parse::<i64>().ok()?;
-            are_all_told &= outline.steps.contains_key(&request.asked);
+            are_all_told &= outline.steps.get(&request.asked).is_some_and(|step| !step.is_folded);
         }
     }
     let told = sums.iter().map(|(node, sum)| same(format!("{}: {sum}", outline.record.name(*node))));

@@ -1,24 +1,32 @@
-//! Tells the steps of a story, each in one sentence: who, on what, and what it changes, sends and answers.
+//! Tells the steps of a story: who gets what, and below that what it changes, sends and answers.
 
+use super::inputs::input_text;
 use super::messages::{fate, message_text, oddity, sent_text};
+use crate::why::TreeStep;
 use crate::why::changes::Change;
 use crate::why::code::Output;
 use crate::why::code::interface::Wording;
+use crate::why::dispute::Held;
 use crate::why::outline::Outline;
-use crate::why::outline::origin::since_crash;
 use crate::why::outline::steps::Chosen;
 use crate::why::record::request::Request;
 use crate::why::record::{Input, Record};
-use crate::why::story::{Arrow, StoryStep};
-use crate::why::text::{at_most, capitalised, clauses, listed, same};
-use crate::why::value::variant;
+use crate::why::step::read_values;
+use crate::why::story::{Arrow, StepEffect, StoryStep, sentence};
+use crate::why::text::{CHANGES, at_most, capitalised, listed, same};
+use crate::why::value::{path_text, variant};
 use netsplit_sim::InterventionKind::{Crash, Cut, Mend, Partition, Relink};
 use netsplit_sim::{Bilingual, EventId, MsgId, told};
-use serde_json::Value;
+use netsplit_text::internal::SharedSort;
 
-/// A step tells so many groups of messages besides those that matter, and so many answers.
-const MOST_MESSAGES: usize = 3;
-const MOST_ANSWERS: usize = 3;
+/// A step tells so many changes, groups of messages, and answers.
+const MOST_CHANGES: usize = 12;
+const MOST_MESSAGES: usize = 5;
+const MOST_ANSWERS: usize = 5;
+/// Its summary tells so many changes.
+const MAIN_CHANGES: usize = 3;
+/// A step does not repeat the content of a message that was sent at most so many steps in view before it.
+const NEAR: usize = 3;
 /// A broadcast to so many nodes can be drawn whole.
 const MOST_ARROWS: usize = 4;
 /// The characters for a value or a label in the picture.
@@ -28,59 +36,60 @@ const LABEL: usize = 28;
 struct Teller<'a> {
     outline: &'a Outline<'a>,
     record: &'a Record,
+    held: &'a [Held],
     event: EventId,
     step: &'a Chosen,
     wording: Wording,
-    changes: Vec<Change>,
+    /// The indexes of the changes that it tells, each with its words.
+    changes: Vec<(usize, Bilingual)>,
 }
 
 /// All steps. A protocol's sentence says what should happen, so the steps in which a bug acts do without it.
-pub(in crate::why) fn story_steps(outline: &Outline, has_bug: &dyn Fn(EventId) -> bool) -> Vec<StoryStep> {
+pub(in crate::why) fn story_steps(
+    outline: &Outline,
+    held: &[Held],
+    has_bug: &dyn Fn(EventId) -> bool,
+) -> Vec<StoryStep> {
     let record = outline.record;
     let mut wanted = Vec::new();
+    let mut told = Vec::new();
     for (event, step) in &outline.steps {
+        let changes = told_changes(outline, *event, step);
+        let outputs = step.outputs.iter().copied().chain(changes.iter().map(|(nth, _)| Output::Change(*nth)));
         let sent = record[*event].sent.iter().map(|id| Output::Message(*id));
-        wanted.push((*event, step.outputs.iter().copied().chain([Output::Answer]).chain(sent).collect()));
+        wanted.push((*event, outputs.chain([Output::Answer]).chain(sent).collect()));
+        told.push(changes);
     }
     let mut all = Vec::new();
-    for ((&event, step), mut wording) in outline.steps.iter().zip(outline.code.wordings(record, &wanted)) {
+    let wordings = outline.code.wordings(record, &wanted);
+    for (((&event, step), mut wording), changes) in outline.steps.iter().zip(wordings).zip(told) {
         if has_bug(event) {
             wording.sentence = None;
         }
-        let mut changes: Vec<Change> = step.changes().map(|nth| record[(event, nth)].clone()).collect();
-        // An old value that no step has made would contradict the earlier steps.
-        for change in changes.iter_mut().filter(|change| !change.is_items) {
-            if !outline.untold_changes(event, &change.path).is_empty() {
-                change.old = Value::Null;
-            }
-        }
-        all.push(Teller { outline, record, event, step, wording, changes }.tell(all.len() + 1));
+        all.push(Teller { outline, record, held, event, step, wording, changes }.tell(all.len() + 1));
     }
     all
 }
 
-/// What sets an event off, unless that is a message.
-pub(in crate::why) fn input_text(record: &Record, event: EventId, wording: &Wording) -> Bilingual {
-    let node = record[event].node.map_or("", |node| record.name(node));
-    match (record[event].input, &wording.timer) {
-        (Input::Timer(_), Some(timer)) => told!([timer], "{node}'s {timer} expires", "{node} 的{timer}到期"),
-        (Input::Timer(timer), None) => told!("{node}'s timer `{timer}` expires", "{node} 的定时器 `{timer}` 到期"),
-        (Input::Request(index), _) => {
-            told!("{node} gets the request `{}`", "{node} 收到请求 `{}`", record.requests[index].text)
-        }
-        (Input::Fault(index), _) => record.faults[index].text.clone(),
-        (Input::Unknown, _) => same(node),
-        (Input::Start, _) => told!("{node} starts", "{node} 启动"),
-        (Input::Continues(earlier), _) => told!("{node} finishes {earlier}", "{node} 完成 {earlier}"),
-        (Input::Message(_) | Input::Outside, _) => {
-            told!("{node} runs none of the code under test", "{node} 没有运行被测代码")
-        }
+/// First the changes that bear on the contradiction, and then a role. The variables of our own clients are bookkeeping.
+fn told_changes(outline: &Outline, event: EventId, step: &Chosen) -> Vec<(usize, Bilingual)> {
+    let record = outline.record;
+    let is_bookkeeping = outline.code.is_narrated() && record.is_at_client(event) && !step.is_conflict;
+    let mut all = Vec::new();
+    for (nth, change) in record[event].changes.iter().enumerate().filter(|_| !is_bookkeeping) {
+        all.extend(outline.code.change_text(record, change).map(|text| (nth, text)));
     }
+    all.shared_sort_by_key(|(nth, _)| {
+        let change = &record[(event, *nth)];
+        let is_role = change.is_other_case() && change.path.len() == 1;
+        (step.changes().position(|it| it == *nth).unwrap_or(usize::MAX), !is_role)
+    });
+    all
 }
 
 impl Teller<'_> {
     fn tell(self, number: usize) -> StoryStep {
-        let Teller { record, event, step, .. } = self;
+        let Teller { outline, record, event, step, .. } = self;
         let fault = record.fault(event);
         let is_of_network = fault.is_some_and(|fault| matches!(fault.kind, Cut | Mend | Partition | Relink));
         StoryStep {
@@ -88,68 +97,100 @@ impl Teller<'_> {
             event,
             at: record[event].at,
             node: if is_of_network { None } else { record[event].node },
-            text: self.sentence(true),
-            summary: self.sentence(false),
+            heading: self.heading(true),
+            effects: self.effects(),
+            summary: self.summary(),
             value: self.value(),
-            reads: self.reads(),
+            reads: read_values(record, outline.code, event),
+            changes: self.all_changes(),
             faults: fault.map(|fault| fault.event).into_iter().chain(step.faults.clone()).collect(),
             is_crash: fault.is_some_and(|fault| fault.is_crash()) || record.crash_before(event).is_some(),
             is_cut: fault.is_some_and(|fault| matches!(fault.kind, Cut | Partition) && !fault.is_repair()),
             is_conflict: step.is_conflict,
             is_folded: step.is_folded,
+            is_repetition: step.is_repetition,
             is_decisive: false,
             is_trigger: false,
-            changes: self.changes,
             handler: self.wording.handler,
             line: self.wording.line,
         }
     }
 
-    /// Unless it is `in_full`, it has only the main change, and no contents of messages.
-    fn sentence(&self, in_full: bool) -> Bilingual {
-        let Teller { record, event, .. } = *self;
-        let mut done = vec![self.changes_text(in_full)];
-        done.extend(self.step.stopped.map(|timer| told!("stops its timer `{timer}`", "停止定时器 `{timer}`")));
-        if record[event].waits_for_disk && in_full && self.wording.sentence.is_none() {
-            done.push(told!("waits for its disk", "等待写盘"));
-        }
-        done.extend([self.sends(in_full), self.answers()]);
-        let is_reaction = matches!(record[event].input, Input::Message(_) | Input::Timer(_));
-        if is_reaction
-            && record[event].changes_nothing
-            && !record.has_effect(event)
-            && !self.outline.code.has_hidden_state()
-        {
-            done.push(told!("no variable changes", "没有变量改变"));
-        }
-        done.extend(self.wording.remark.clone());
-        done.retain(|clause| !clause.en.is_empty());
-        let mut text = self.head(in_full);
-        if self.wording.sentence.is_none() && record.is_fired(event) {
-            text = told!([text], "{text} early", "{text}（提前）");
-        }
-        let read =
-            self.reads().into_iter().map(|(name, value)| same(format!("{name} = {}", record.printer().value(&value))));
-        let read = listed(&read.collect::<Vec<_>>());
-        if in_full && !read.en.is_empty() {
-            text = told!([text, read], "{text}, with {read}", "{text}（此时 {read}）");
-        }
-        if !done.is_empty() {
-            let done = clauses(&done);
-            text = match record[event].input {
-                Input::Unknown => told!([text, done], "{text} {done}", "{text} {done}"),
-                _ => told!([text, done], "{text}: {done}", "{text}：{done}"),
-            };
-        }
-        match self.step.repeats {
-            0 | 1 => told!([text], "{text}.", "{text}。"),
-            again => {
-                told!([text], "{text}. {again} more of this type follow.", "{text}。此后同类事件还有 {again} 次。")
-            }
-        }
+    /// Those that it tells, and then the bookkeeping.
+    fn all_changes(&self) -> Vec<Change> {
+        let told: Vec<usize> = self.changes.iter().map(|(nth, _)| *nth).collect();
+        let others = (0..self.record[self.event].changes.len()).filter(|nth| !told.contains(nth));
+        told.iter().copied().chain(others).map(|nth| self.record[(self.event, nth)].clone()).collect()
     }
 
-    fn head(&self, in_full: bool) -> Bilingual {
+    fn effects(&self) -> Vec<StepEffect> {
+        let Teller { record, event, step, .. } = *self;
+        let mut all = Vec::new();
+        let mut add = |texts: Vec<Bilingual>, is_disputed| {
+            all.extend(texts.into_iter().map(|text| StepEffect { text, is_disputed }));
+        };
+        let (disputed, others): (Vec<_>, Vec<_>) =
+            self.changes.iter().cloned().partition(|(nth, _)| step.outputs.contains(&Output::Change(*nth)));
+        for (changes, is_disputed) in [(disputed, true), (others, false)] {
+            add(at_most(changes.into_iter().map(|(_, text)| text).collect(), MOST_CHANGES, CHANGES), is_disputed);
+        }
+        add(self.kept_items(), true);
+        if let Some(timer) = record[event].stopped.filter(|_| self.is_users_script()) {
+            add(vec![told!("stops its timer `{timer}`", "停止定时器 `{timer}`")], false);
+        }
+        if record[event].waits_for_disk && self.wording.sentence.is_none() {
+            add(vec![told!("waits for its disk", "等待写盘")], false);
+        }
+        add(self.sends(true), false);
+        add(self.answers(), step.is_conflict && step.outputs.contains(&Output::Answer));
+        add(self.remarks(), false);
+        all
+    }
+
+    fn summary(&self) -> Bilingual {
+        let mut effects = Vec::new();
+        if self.wording.sentence.is_none() && !self.changes.is_empty() {
+            let changes = self.changes.iter().map(|(_, text)| text.clone()).collect();
+            effects.push(listed(&at_most(changes, MAIN_CHANGES, CHANGES)));
+        }
+        sentence(
+            &self.heading(false),
+            &[effects, self.kept_items(), self.sends(false), self.answers(), self.remarks()].concat(),
+        )
+    }
+
+    fn is_users_script(&self) -> bool {
+        !self.outline.code.is_narrated() && !self.outline.code.has_hidden_state()
+    }
+
+    /// That it does nothing, and why.
+    fn remarks(&self) -> Vec<Bilingual> {
+        let Teller { record, event, .. } = *self;
+        let is_reaction = matches!(record[event].input, Input::Message(_) | Input::Timer(_));
+        let is_idle = is_reaction && record[event].changes_nothing && !record.has_effect(event);
+        let is_known = !self.outline.code.has_hidden_state() && self.wording.sentence.is_none();
+        let idle = (is_idle && is_known).then(|| told!("no variable changes", "没有变量改变"));
+        idle.into_iter().chain(self.wording.conditions.clone()).chain(self.wording.remark.clone()).collect()
+    }
+
+    /// The items in dispute that a message leaves in a list, although it changes other items of that list.
+    fn kept_items(&self) -> Vec<Bilingual> {
+        let Teller { record, event, .. } = *self;
+        let changes = &record[event].changes;
+        let mut all = Vec::new();
+        for Held { path, value, .. } in self.held.iter().filter(|held| held.node.is_some()) {
+            let [list @ .., TreeStep::Item(_)] = &path[..] else { continue };
+            let is_beside = |change: &Change| change.path.len() > list.len() && change.path.starts_with(list);
+            let is_kept = changes.iter().any(is_beside) && !changes.iter().any(|change| change.overlaps(path));
+            if is_kept && record.received(event).is_some() && record.has_after(event, path, value) {
+                all.push(told!("{} stays {}", "{} 仍是 {}", path_text(path), record.printer().value(value)));
+            }
+        }
+        all
+    }
+
+    /// Unless it is `in_full`, it has no contents of messages.
+    fn heading(&self, in_full: bool) -> Bilingual {
         let Teller { record, event, outline, .. } = *self;
         if let Some(crash) = record.crash_before(event).filter(|crash| self.step.faults.contains(&crash.event)) {
             if crash.kind == Crash && !crash.is_unusual {
@@ -159,11 +200,12 @@ impl Teller<'_> {
             return told!([crash], "{crash}. It restarts", "{crash}。随后重启");
         }
         let Some(message) = record.received(event) else {
-            return self
-                .wording
-                .sentence
-                .clone()
-                .unwrap_or_else(|| capitalised(input_text(record, event, &self.wording)));
+            let input = capitalised(input_text(record, event, &self.wording));
+            return match &self.wording.sentence {
+                Some(own) => own.clone(),
+                None if record.is_fired(event) => told!([input], "{input} early", "{input}（提前）"),
+                None => input,
+            };
         };
         let node = record.name(message.to);
         let from = record.name(message.from);
@@ -174,12 +216,13 @@ impl Teller<'_> {
         };
         let siblings = record[sender].sent.iter().map(|id| &record[*id]);
         let is_ambiguous = siblings.filter(|it| it.to == message.to && it.kind == message.kind).count() > 1;
-        let is_in_view = self.step.is_folded || !outline.steps[&sender].is_folded;
         let is_told = if self.wording.sentence.is_some() {
             // What it does with the message says more.
             !self.changes.is_empty() || !self.answered().is_empty()
         } else {
-            is_in_view && !is_ambiguous && !outline.code.is_narrated()
+            let is_in_view = self.step.is_folded || !outline.steps[&sender].is_folded;
+            let is_near = outline.steps.range(sender..event).filter(|(_, step)| !step.is_folded).nth(NEAR).is_none();
+            is_in_view && is_near && !is_ambiguous && !outline.code.is_narrated()
         };
         let what = if in_full && !is_told { message_text(record, message) } else { same(&message.kind) };
         match &self.wording.sentence {
@@ -197,63 +240,24 @@ impl Teller<'_> {
         }
     }
 
-    fn reads(&self) -> Vec<(String, Value)> {
-        self.step
-            .reads
-            .iter()
-            .filter_map(|name| Some((name.clone(), self.record.value(self.event, name)?.clone())))
-            .collect()
-    }
-
-    fn changes_text(&self, in_full: bool) -> Bilingual {
-        let Teller { record, event, outline, .. } = *self;
-        let mut told = Vec::new();
-        for (change, nth) in self.changes.iter().zip(self.step.changes()) {
-            let Some(mut text) = outline.code.change_text(record, change) else { continue };
-            if let Some(difference) = since_crash(record, (event, nth)).map(|it| it.text(record.printer())) {
-                text = told!(
-                    [text, difference],
-                    "{text} (since the crash, {difference})",
-                    "{text}（与崩溃前相比，{difference}）"
-                );
-            }
-            told.push(text);
-        }
-        let others = record[event].changes.len() - told.len();
-        if !in_full {
-            told.truncate(usize::from(self.wording.sentence.is_none()));
-        } else if others > 0 && !outline.code.is_narrated() {
-            told.push(told!("other changes: {others}", "另有 {others} 处改变"));
-        }
-        listed(&told)
-    }
-
     /// In a protocol's own words, the receiver's step tells a message. So only the unusual fates are left to tell.
-    fn sends(&self, in_full: bool) -> Bilingual {
-        let Teller { record, event, outline, .. } = *self;
-        let mut sent = self.step.messages();
+    fn sends(&self, in_full: bool) -> Vec<Bilingual> {
+        let Teller { record, event, outline, step, .. } = *self;
+        let mut sent: Vec<MsgId> = step.messages().collect();
+        let is_awaited = sent.iter().any(|id| record[*id].arrival_by(outline.end).is_none());
+        let end = if is_awaited { outline.end } else { EventId::NONE };
         let important = sent.len();
+        sent.extend(record[event].sent.iter().filter(|id| !step.outputs.contains(&Output::Message(**id))));
         if self.wording.sentence.is_some() {
-            sent.retain(|id| !fate(record, *id, outline.end).en.is_empty());
+            sent.retain(|id| !fate(record, *id, end).en.is_empty());
         } else {
-            sent.extend(record[event].sent.iter().filter(|id| !sent.contains(id)).collect::<Vec<_>>());
             sent.retain(|id| self.answered().iter().all(|request| request.reply != Some(*id)));
         }
-        if sent.is_empty() {
-            return same("");
+        let mut groups = sent_text(record, &sent, in_full, end);
+        for group in &mut groups {
+            *group = told!([group], "sends {group}", "发送 {group}");
         }
-        let is_awaited = self.step.messages().iter().any(|id| record[*id].arrival_by(outline.end).is_none());
-        let mut with_content = self.step.messages();
-        with_content.retain(|id| record[*id].arrival.is_some_and(|arrival| outline.steps.contains_key(&arrival)));
-        with_content.push(sent[0]);
-        let groups = sent_text(
-            record,
-            &sent,
-            if in_full { &with_content } else { &[] },
-            if is_awaited { outline.end } else { EventId::NONE },
-        );
-        let all = listed(&at_most(groups, MOST_MESSAGES.max(important + 1), ("messages", "条消息")));
-        told!([all], "sends {all}", "发送 {all}")
+        at_most(groups, MOST_MESSAGES.max(important), ("messages", "条消息"))
     }
 
     /// The story's requests that it answers.
@@ -261,13 +265,14 @@ impl Teller<'_> {
         self.record.answered_in(self.event).filter(|request| self.outline.steps.contains_key(&request.asked)).collect()
     }
 
-    fn answers(&self) -> Bilingual {
+    fn answers(&self) -> Vec<Bilingual> {
         let mut told = Vec::new();
         for request in self.answered() {
             let text = &request.text;
-            let answer = request
-                .reply
-                .map_or_else(|| same(&request.answer_text), |id| message_text(self.record, &self.record[id]));
+            let answer = match request.reply {
+                Some(id) => message_text(self.record, &self.record[id]),
+                None => same(&request.answer_text),
+            };
             told.push(match self.outline.number(request.asked) {
                 _ if request.asked == self.event => told!([answer], "answers {answer}", "响应 {answer}"),
                 Some(step) => {
@@ -280,7 +285,13 @@ impl Teller<'_> {
                 None => continue,
             });
         }
-        clauses(&at_most(told, MOST_ANSWERS, ("answers", "个响应")))
+        at_most(told, MOST_ANSWERS, ("answers", "个响应"))
+    }
+
+    /// The value of a step in the contradiction is drawn as wrong, so it must not be just any of its changes.
+    fn can_stand_for_step(&self, nth: usize) -> bool {
+        let is_role = self.record[(self.event, nth)].is_other_case();
+        !self.step.is_conflict || is_role || self.step.outputs.contains(&Output::Change(nth))
     }
 
     /// The answer or the main change, if a few characters can say it.
@@ -289,9 +300,8 @@ impl Teller<'_> {
         if self.step.outputs.contains(&Output::Answer) {
             texts.extend(self.answered().first().map(|request| request.answer_text.clone()));
         }
-        if let Some(nth) = self.step.changes().next() {
-            texts.extend(since_crash(self.record, (self.event, nth)).map(|it| it.text(self.record.printer()).en));
-            let change = &self.changes[0];
+        if let Some((nth, _)) = self.changes.first().filter(|(nth, _)| self.can_stand_for_step(*nth)) {
+            let change = &self.record[(self.event, *nth)];
             let new = match variant(&change.new) {
                 Some((role, _)) if change.is_other_case() && self.outline.code.is_narrated() => role.to_owned(),
                 _ => self.record.printer().value(&change.new),
@@ -302,7 +312,7 @@ impl Teller<'_> {
     }
 }
 
-/// The messages that the steps receive, and the others that matter.
+/// The messages that the steps receive, those that matter, and the lost ones of a small broadcast.
 pub(in crate::why) fn arrows(outline: &Outline) -> Vec<Arrow> {
     let record = outline.record;
     let events = outline.events();
@@ -312,13 +322,10 @@ pub(in crate::why) fn arrows(outline: &Outline) -> Vec<Arrow> {
         if let Input::Message(id) = record[*event].input {
             ids.push(id);
         }
-        let told = step.messages();
-        // Where a broadcast is partly lost, it matters who gets it.
-        let is_like_lost =
-            |id: &MsgId| told.iter().any(|it| record[*it].is_lost && record[*it].json == record[*id].json);
         let is_small = record[*event].sent.len() <= MOST_ARROWS;
         for id in &record[*event].sent {
-            if (told.contains(id) || is_small && is_like_lost(id)) && index(record[*id].arrival).is_none() {
+            let matters = step.outputs.contains(&Output::Message(*id)) || is_small && record[*id].is_lost;
+            if matters && index(record[*id].arrival).is_none() {
                 ids.push(*id);
             }
         }
@@ -338,6 +345,9 @@ pub(in crate::why) fn arrows(outline: &Outline) -> Vec<Arrow> {
             fields: message.fields(),
             label: if label.en.len() <= LABEL { label } else { same(&message.kind) },
             is_lost: message.is_lost,
+            is_in_flight: !message.is_lost
+                && events.last().is_some_and(|last| message.arrival_by(*last).is_none())
+                && events.iter().any(|event| record[*event].node == Some(message.to)),
         });
     }
     arrows

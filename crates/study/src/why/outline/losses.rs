@@ -1,59 +1,81 @@
-//! Follows the values of requests forward: the messages that carry them, and the variables that gain and lose them.
-//! This finds what a slice cannot, because it is no cause of anything: the message that was lost, or came too late.
+//! Follows the values in dispute forward from their requests: the messages that carry them, and the variables that gain and
+//! lose them. This finds what no needed event shows, such as the message that was lost.
 //!
 //! It looks for the key and the value, so it misses a value that a protocol encodes or computes with.
 
-use super::conflicts::Held;
-use super::steps::{CLOSE, FAR, NEAR, Outline, RELATED};
+use super::steps::{Importance, Outline};
 use crate::why::code::Output;
+use crate::why::dispute::Held;
 use crate::why::record::request::{Outcome, Request, Written};
 use crate::why::record::{ChangeId, Input, Message, Record};
 use crate::why::value::contains;
 use netsplit_sim::{EventId, MsgId, NodeId};
-use netsplit_text::internal::SharedSort;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// So many values are followed.
 const MOST_VALUES: usize = 3;
-/// So many events in which a node gains a copy of one are told.
+/// So many events in which one node gains a copy of one stay in view.
 const MOST_GAINS: usize = 4;
-/// So many messages are told after the last one that carries it.
-const MOST_SUCCESSORS: usize = 2;
 
-/// A value that is followed, and where it ends.
-pub(in crate::why) struct Followed<'a> {
-    pub request: &'a Request,
-    pub written: &'a Written,
-    /// Whether the contradiction is about it. Otherwise the failure only needs its request.
-    pub is_central: bool,
+/// How a value in dispute is lost.
+#[derive(Clone, Copy)]
+pub(in crate::why) enum Loss<'a> {
+    /// A node loses the value of a request.
+    Dropped(&'a Request),
+    /// It has a service replace that value.
+    Overwritten(&'a Request),
+    /// The last message with it is lost.
+    Undelivered(&'a Request, MsgId),
+    /// A restart loses a variable of the contradiction.
+    Forgotten(ChangeId),
+}
+
+/// A value that is followed.
+struct Followed<'a> {
+    request: &'a Request,
+    written: &'a Written,
     /// Whether the failure lacks it. Otherwise it shows in the failure.
-    pub is_missing: bool,
-    /// The last event in which a node loses its only copy.
-    pub dropped: Option<EventId>,
-    /// The first event in which it reaches a node of the contradiction, and changes nothing.
-    pub ignored: Option<EventId>,
-    /// The last message with it that is lost on its way to such a node, which never gets it.
-    pub lost: Option<MsgId>,
+    is_missing: bool,
 }
 
 impl<'a> Outline<'a> {
-    /// Follows the values that the contradiction is about.
-    pub fn add_spread(&mut self, held: &[Held]) -> Vec<Followed<'a>> {
+    /// Follows the values that the contradiction is about, and returns the step in which one is lost. With `is_final`, every
+    /// value has had the time to reach every node. Otherwise a node may well lack one.
+    pub fn add_losses(&mut self, held: &[Held], is_final: bool) -> Option<(EventId, Loss<'a>)> {
+        let record = self.record;
         let mut nodes: BTreeSet<NodeId> = held.iter().filter_map(|it| it.node).collect();
         for (event, _) in self.steps.iter().filter(|(_, step)| step.is_conflict) {
             nodes.extend(self.server(*event));
         }
-        let mut all = self.values_to_follow(held);
+        let forgotten = self.forgotten();
+        let all = self.values_to_follow(held);
         let values: Vec<&Written> = all.iter().map(|it| it.written).collect();
-        for value in &mut all {
-            let is_told = value.request.answered.is_some_and(|answered| self.steps.contains_key(&answered));
-            self.add(value.request.asked, None, if is_told || !value.is_central { FAR } else { NEAR });
-            if value.is_central {
-                self.follow_variables(value, &nodes, &values, held);
+        let (mut dropped, mut undelivered) = (None, None);
+        for value in &all {
+            self.require(value.request.asked);
+            if let Some(event) = self.follow_variables(value, &values, held) {
+                // A service does as it is asked.
+                let loss = match record[event].cause.filter(|_| self.code.is_service(record, event)) {
+                    Some(cause) => (cause, Loss::Overwritten(value.request)),
+                    None => (event, Loss::Dropped(value.request)),
+                };
+                dropped.get_or_insert(loss);
             }
-            self.follow_messages(value, &nodes);
+            if let Some(id) = self.follow_messages(value, &nodes).filter(|_| is_final) {
+                undelivered = undelivered.or(record[id].sender.map(|it| (it, Loss::Undelivered(value.request, id))));
+            }
         }
-        all
+        dropped.or(forgotten).or(undelivered)
+    }
+
+    /// The last restart that loses a value of the contradiction.
+    fn forgotten(&self) -> Option<(EventId, Loss<'a>)> {
+        for (event, step) in self.steps.iter().rev().filter(|(event, _)| self.record.fault(**event).is_some()) {
+            if let Some(nth) = step.changes().find(|nth| step.is_conflict && self.record[(*event, *nth)].is_loss()) {
+                return Some((*event, Loss::Forgotten((*event, nth))));
+            }
+        }
+        None
     }
 
     /// The node of an event; for a client, the one that has answered it.
@@ -64,7 +86,7 @@ impl<'a> Outline<'a> {
         }
     }
 
-    /// The writes of the contradiction's own requests, then those that it shows, then those that the failure needs.
+    /// The writes of the contradiction's own requests, then those that it shows.
     fn values_to_follow(&self, held: &[Held]) -> Vec<Followed<'a>> {
         let record = self.record;
         let is_own = |request: &&Request| {
@@ -85,23 +107,14 @@ impl<'a> Outline<'a> {
                 let holders = held.iter().filter(|it| written.is_at(&it.path, &it.value)).count();
                 let has_no_values = own.is_empty() && held.is_empty();
                 let is_changed = has_no_values && request.outcome != Outcome::Refused && self.is_in_conflict(written);
-                let is_shown = holders > 0 || is_read && users > 0 || is_changed;
-                let is_central = is_written || is_shown || written.is_delta;
-                let is_missing = !is_read && (held.is_empty() || holders < held.len());
-                if is_central || own.is_empty() && self.is_needed(request.invoked) {
-                    values.push(Followed {
-                        request,
-                        written,
-                        is_central,
-                        is_missing,
-                        dropped: None,
-                        ignored: None,
-                        lost: None,
-                    });
+                // Only a replay tells apart the many equal updates of a counter.
+                let is_summed = written.is_delta && self.code.has_variables();
+                if is_written || holders > 0 || is_read && users > 0 || is_changed || is_summed {
+                    let is_missing = !is_read && (held.is_empty() || holders < held.len());
+                    values.push(Followed { request, written, is_missing });
                 }
             }
         }
-        values.shared_sort_by_key(|value| !value.is_central);
         values.truncate(MOST_VALUES);
         values
     }
@@ -117,50 +130,44 @@ impl<'a> Outline<'a> {
         })
     }
 
-    fn follow_variables(&mut self, value: &mut Followed, nodes: &BTreeSet<NodeId>, all: &[&Written], held: &[Held]) {
+    /// Returns the last event in which a node loses its only copy, if the failure lacks the value for that.
+    fn follow_variables(&mut self, value: &Followed, all: &[&Written], held: &[Held]) -> Option<EventId> {
         let record = self.record;
         let reader = self.last_conflict().and_then(|event| self.server(event));
-        let mut copies: BTreeMap<NodeId, usize> = BTreeMap::new();
-        let mut gained: BTreeMap<NodeId, Vec<ChangeId>> = BTreeMap::new();
+        // For each node, how many copies it has, and how many it has ever gained.
+        let mut copies: BTreeMap<NodeId, (usize, usize)> = BTreeMap::new();
         let mut drops = Vec::new();
         for event in (value.request.asked.0..=self.end.0).map(EventId) {
             let Some(node) = record[event].node.filter(|node| !record.clients.contains(node)) else { continue };
             let [gains, losses] = moves(record, event, value.written, all);
-            let before = copies.get(&node).copied().unwrap_or(0);
-            let after = (before + gains.len()).saturating_sub(losses.len());
-            copies.insert(node, after);
-            if !gains.is_empty() {
-                gained.entry(node).or_default().push(gains[0]);
-            } else if before > 0
-                && after == 0
-                && !record[event].sent.iter().any(|id| carries(&record[*id], value.written))
-            {
+            let (count, gained) = copies.entry(node).or_default();
+            let had_copy = *count > 0;
+            *count = (*count + gains.len()).saturating_sub(losses.len());
+            let hands_it_on = record[event].sent.iter().any(|id| carries(&record[*id], value.written));
+            if !gains.is_empty() && *gained < MOST_GAINS {
+                *gained += 1;
+                self.require_change(gains[0]);
+            } else if had_copy && *count == 0 && !hands_it_on {
                 drops.push((node, losses[0]));
             }
         }
-        let is_gone = copies.values().all(|count| *count == 0);
-        for (node, loss) in drops.into_iter().filter(|(node, _)| value.is_missing && copies[node] == 0) {
+        let is_gone = copies.values().all(|(count, _)| *count == 0);
+        let mut dropped = None;
+        for (node, loss) in drops {
+            self.require_change(loss);
             let is_cleanup = record[loss].is_loss() && record.answered_in(loss.0).next().is_some();
             let is_checked = held.is_empty() || held.iter().any(|it| it.path[0] == record[loss].path[0]);
-            if record.fault(loss.0).is_some() || is_checked && !is_cleanup && (is_gone || Some(node) == reader) {
-                self.add_change(loss, NEAR);
-                self.add_change(gained[&node][0], CLOSE);
-                value.dropped = Some(loss.0);
+            let counts =
+                record.fault(loss.0).is_some() || is_checked && !is_cleanup && (is_gone || Some(node) == reader);
+            if counts && value.is_missing && copies[&node].0 == 0 {
+                dropped = Some(loss.0);
             }
         }
-        for (node, gains) in gained {
-            // Without the needed events, nothing else leads to the node that stores the value.
-            let is_store = self.needed.is_none() && self.code.sources(record, gains[0].0, None).is_some();
-            if !is_store && !nodes.contains(&node) {
-                continue;
-            }
-            for gain in gains.into_iter().take(MOST_GAINS) {
-                self.add_change(gain, if is_store || Some(node) == reader { CLOSE } else { RELATED });
-            }
-        }
+        dropped
     }
 
-    fn follow_messages(&mut self, value: &mut Followed, nodes: &BTreeSet<NodeId>) {
+    /// Adds the way of a value to some nodes. Returns the last message with it, if that is lost and its node never gets it.
+    fn follow_messages(&mut self, value: &Followed, nodes: &BTreeSet<NodeId>) -> Option<MsgId> {
         let record = self.record;
         // For each node, the event in which the value first reaches it, and the messages that were to bring it.
         let mut reached = BTreeMap::from([(value.request.node, value.request.asked)]);
@@ -179,56 +186,28 @@ impl<'a> Outline<'a> {
                 }
             }
         }
+        let mut lost = None;
         for node in nodes.iter().filter(|node| **node != value.request.node) {
             match (reached.get(node), attempts.get(node).map(Vec::as_slice)) {
-                (Some(arrival), _) if value.is_central => {
-                    self.add_route(*arrival, &reached);
-                    if value.is_missing && record[*arrival].changes.is_empty() {
-                        value.ignored = Some(*arrival);
-                    }
-                }
+                (Some(arrival), _) => self.add_route(*arrival, &reached),
                 (None, Some(sent @ [.., last])) if value.is_missing => {
-                    self.add_sender(sent[0], if value.is_central || record[sent[0]].is_lost { NEAR } else { FAR });
-                    self.add_sender(*last, FAR);
+                    self.add_sender(sent[0], Importance::Required);
+                    self.add_sender(*last, Importance::Required);
                     self.add_route(reached[&record[*last].from], &reached);
-                    if record[*last].is_lost {
-                        value.lost = Some(*last);
-                        self.add_successors(*last);
-                    }
+                    lost = Some(*last).filter(|last| record[*last].is_lost).or(lost);
                 }
                 // It is never sent there, so the story shows how far it gets.
-                (None, None) if value.is_missing && value.is_central && self.needed.is_none() => {
-                    self.add_route(reached.values().copied().max().unwrap_or(self.end), &reached);
-                }
-                _ => {}
+                (None, _) => self.add_route(reached.values().copied().max().unwrap_or(self.end), &reached),
             }
         }
-    }
-
-    /// Adds the next messages of the same type that arrive on the same link, and their replies. They show why the lost value
-    /// is not sent again.
-    fn add_successors(&mut self, lost: MsgId) {
-        let record = self.record;
-        let end = self.end;
-        let Message { from, to, kind, .. } = &record[lost];
-        let later =
-            record.messages[lost.index()..].iter().filter(|it| (&it.from, &it.to, &it.kind) == (from, to, kind));
-        for arrival in later.filter_map(|it| it.arrival_by(end)).take(MOST_SUCCESSORS) {
-            // Where nothing is acknowledged, a later message says nothing about an earlier one.
-            if let Some(reply) = record[arrival].sent.iter().find(|id| record[**id].to == *from) {
-                self.add(arrival, None, RELATED);
-                self.add(record[*reply].arrival.unwrap_or(arrival), None, FAR);
-            }
-        }
+        lost
     }
 
     /// Adds the first arrival of a value at a node, and those by which it came there.
     fn add_route(&mut self, mut arrival: EventId, reached: &BTreeMap<NodeId, EventId>) {
-        let mut distance = RELATED;
         while let Some(earlier) = self.record.received(arrival).and_then(|message| reached.get(&message.from)) {
-            self.add(arrival, None, distance);
+            self.add(arrival, None, Importance::Needed);
             arrival = *earlier;
-            distance = FAR;
         }
     }
 }

@@ -1,0 +1,304 @@
+//! Finds the items that an invariant has tested on its way to a `fail`, such as `told[2]` and not all of `told`.
+//!
+//! Noting every index as it is read would slow each check. So at the `fail`, the conditions around it are computed once more,
+//! while the variables of its loops still have their values.
+
+use super::Machine;
+use crate::intrinsic::Intrinsic;
+use crate::program::{Block, Deed, Expr, Operator, Term, Variable};
+use crate::read::DURABLE;
+use crate::value::Value;
+use netsplit_sim::NodeId;
+
+/// A variable, or an item within one, that a condition has read.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ReadItem {
+    /// Nothing for a ghost variable.
+    pub node: Option<NodeId>,
+    /// The variable's name.
+    pub variable: String,
+    /// The keys of maps and the indexes of lists that lead to the item.
+    pub path: Vec<Value>,
+    /// What was read there.
+    pub value: Value,
+}
+
+/// What an invariant knew at its first `fail`. It goes on after that, and may change its ghost variables.
+#[derive(Default)]
+pub(crate) struct AtFailure {
+    pub ghosts: Vec<Value>,
+    /// Those of the innermost condition first.
+    pub items: Vec<ReadItem>,
+    /// Whether the conditions may have read more, in a function or a quantifier.
+    pub is_incomplete: bool,
+}
+
+/// Where the value of a local name comes from.
+#[derive(Clone, Copy)]
+enum Binding<'p> {
+    Let(&'p Expr),
+    /// An item of a list, or a key of a map.
+    Item(&'p Expr),
+    /// What a collection has for the item in this place.
+    Under(&'p Expr, u16),
+    Counter,
+}
+
+/// The conditions and local names around a statement, the outermost first.
+#[derive(Default)]
+struct Context<'p> {
+    conditions: Vec<&'p Expr>,
+    bindings: Vec<(u16, Binding<'p>)>,
+}
+
+/// An item while its path is followed. A part of a list begins at an `offset`.
+struct Located {
+    item: ReadItem,
+    offset: i64,
+}
+
+impl<'p> Context<'p> {
+    /// Goes down to a statement. False if the block does not have it.
+    fn enter(&mut self, block: &'p Block, wanted: &Deed) -> bool {
+        let outer = self.bindings.len();
+        for step in block {
+            let (conditions, bindings) = (self.conditions.len(), self.bindings.len());
+            if std::ptr::eq(&step.deed, wanted) || self.enter_statement(&step.deed, wanted) {
+                return true;
+            }
+            self.conditions.truncate(conditions);
+            self.bindings.truncate(bindings);
+            if let Deed::Let(place, value) = &step.deed {
+                self.bindings.push((*place, Binding::Let(value)));
+            }
+        }
+        self.bindings.truncate(outer);
+        false
+    }
+
+    fn enter_statement(&mut self, deed: &'p Deed, wanted: &Deed) -> bool {
+        match deed {
+            Deed::If(arms, otherwise) => {
+                for (condition, arm) in arms {
+                    self.conditions.push(condition);
+                    if self.enter(arm, wanted) {
+                        return true;
+                    }
+                }
+                self.enter(otherwise, wanted)
+            }
+            Deed::While(_, body) => self.enter(body, wanted),
+            Deed::Each(item, under, of, body) => {
+                self.bindings.push((*item, Binding::Item(of)));
+                self.bindings.extend(under.map(|under| (under, Binding::Under(of, *item))));
+                self.enter(body, wanted)
+            }
+            Deed::Count(counter, .., body) => {
+                self.bindings.push((*counter, Binding::Counter));
+                self.enter(body, wanted)
+            }
+            _ => false,
+        }
+    }
+}
+
+struct Search<'m, 'a> {
+    machine: &'m mut Machine<'a>,
+    bindings: Vec<(u16, Binding<'a>)>,
+    found: AtFailure,
+}
+
+impl Machine<'_> {
+    /// What is known at a `fail`. Finding it out costs the run nothing.
+    pub(super) fn at_failure(&mut self, fail: &Deed) -> AtFailure {
+        let found = AtFailure { ghosts: self.state.ghosts.to_vec(), ..AtFailure::default() };
+        if !self.finds_items {
+            return AtFailure { is_incomplete: true, ..found };
+        }
+        let program = self.program;
+        let mut context = Context::default();
+        let is_in_function = !program.invariants.iter().any(|it| context.enter(&it.handler.body, fail));
+        if is_in_function {
+            program.functions.iter().any(|it| context.enter(&it.body, fail));
+        }
+        let (steps, cost, depth) = (std::mem::take(&mut self.steps), self.cost, self.depth);
+        let copies = std::mem::take(&mut self.copies);
+        let mut search = Search { machine: self, bindings: context.bindings, found };
+        search.found.is_incomplete = is_in_function || context.conditions.is_empty();
+        for condition in context.conditions.into_iter().rev() {
+            search.visit(condition);
+        }
+        let found = search.found;
+        (self.steps, self.cost, self.depth, self.copies) = (steps, cost, depth, copies);
+        found
+    }
+}
+
+impl<'a> Search<'_, 'a> {
+    /// Notes the items that an expression reads.
+    fn visit(&mut self, expr: &'a Expr) {
+        if let Some(located) = self.locate(expr) {
+            return self.note(located.item);
+        }
+        match &expr.term {
+            Term::And(pair) | Term::Or(pair) => {
+                self.visit(&pair.0);
+                match self.value(&pair.0) {
+                    Some(first) if first == Value::Bool(matches!(expr.term, Term::And(_))) => self.visit(&pair.1),
+                    Some(_) => {}
+                    None => self.found.is_incomplete = true,
+                }
+            }
+            Term::Both(Operator::Equal | Operator::Unequal, pair) => {
+                let key = self.value(&pair.0).zip(self.value(&pair.1)).and_then(|(a, b)| first_difference(&a, &b));
+                for side in [&pair.0, &pair.1] {
+                    match self.locate(side).map(|whole| whole.part(key.clone())) {
+                        Some(item) => self.note(item),
+                        None => self.visit(side),
+                    }
+                }
+            }
+            Term::Call(number, given) if is_opaque(*number) => {
+                self.found.is_incomplete = true;
+                if Intrinsic::of(*number).is_none() {
+                    given.iter().for_each(|it| self.visit(it));
+                }
+            }
+            Term::Variable(Variable::Local(place)) => {
+                if let Some(Binding::Let(value)) = self.binding(*place) {
+                    self.before(*place, |search| search.visit(value));
+                }
+            }
+            _ => operands(expr).into_iter().for_each(|it| self.visit(it)),
+        }
+    }
+
+    /// The item that an expression stands for. The keys on the way are noted as well.
+    fn locate(&mut self, expr: &'a Expr) -> Option<Located> {
+        match &expr.term {
+            Term::Variable(Variable::Ghost(at)) => {
+                let name = self.machine.program.ghosts.names.get(usize::from(*at))?;
+                Some(Located::whole(None, name, self.value(expr)?))
+            }
+            Term::Variable(Variable::Local(place)) => self.locate_local(*place),
+            Term::At(pair) => {
+                let key = self.value(&pair.1)?;
+                if let (Value::Node(node), Value::Text(name)) = (self.value(&pair.0)?, &key) {
+                    return Some(Located::whole(Some(node), name.trim_start_matches(DURABLE), self.value(expr)?));
+                }
+                let whole = self.locate(&pair.0)?;
+                self.visit(&pair.1);
+                Some(Located { item: whole.part(Some(key)), offset: 0 })
+            }
+            Term::Part(parts) => {
+                let (of, from, _) = &**parts;
+                let mut whole = self.locate(of)?;
+                if let Some(from) = from {
+                    whole.offset += index(&whole.item.value, &self.value(from)?)?;
+                }
+                whole.item.value = self.value(expr)?;
+                Some(whole)
+            }
+            _ => None,
+        }
+    }
+
+    fn locate_local(&mut self, place: u16) -> Option<Located> {
+        let value = self.local(place)?;
+        let (of, item) = match self.binding(place)? {
+            Binding::Let(of) => {
+                let mut located = self.before(place, |search| search.locate(of))?;
+                // The invariant may have changed the variable since.
+                located.item.value = value;
+                return Some(located);
+            }
+            Binding::Item(of) => (of, value.clone()),
+            Binding::Under(of, item) => (of, self.local(item)?),
+            Binding::Counter => return None,
+        };
+        let whole = self.before(place, |search| search.locate(of))?;
+        let key = match whole.item.value.pairs() {
+            Some(_) => item,
+            None => Value::Number(whole.item.value.items().ok()?.iter().position(|it| *it == item)? as i64),
+        };
+        let part = whole.part(Some(key));
+        // The key of a map is no item of it.
+        (part.value == value).then_some(Located { item: part, offset: 0 })
+    }
+
+    fn local(&self, place: u16) -> Option<Value> {
+        self.machine.variable(Variable::Local(place)).cloned()
+    }
+
+    fn binding(&self, place: u16) -> Option<Binding<'a>> {
+        Some(self.bindings.iter().rfind(|(bound, _)| *bound == place)?.1)
+    }
+
+    /// Looks at the value of a local name, for which only the earlier names count.
+    fn before<T>(&mut self, place: u16, look: impl FnOnce(&mut Self) -> T) -> T {
+        let at = self.bindings.iter().rposition(|(bound, _)| *bound == place).unwrap_or(0);
+        let later = self.bindings.split_off(at);
+        let found = look(self);
+        self.bindings.extend(later);
+        found
+    }
+
+    /// Nothing if computing it again could have an effect.
+    fn value(&mut self, expr: &Expr) -> Option<Value> {
+        if has_opaque_call(expr) { None } else { self.machine.value(expr).ok() }
+    }
+
+    fn note(&mut self, item: ReadItem) {
+        if !self.found.items.contains(&item) {
+            self.found.items.push(item);
+        }
+    }
+}
+
+impl Located {
+    fn whole(node: Option<NodeId>, variable: &str, value: Value) -> Located {
+        Located { item: ReadItem { node, variable: variable.to_owned(), path: Vec::new(), value }, offset: 0 }
+    }
+
+    /// The item under a key, or else the whole.
+    fn part(self, key: Option<Value>) -> ReadItem {
+        let Located { mut item, offset } = self;
+        let Some((value, key)) = key.and_then(|key| Some((item.value.at(&key).ok()?, key))) else { return item };
+        item.path.push(index(&item.value, &key).map_or(key, |index| Value::Number(offset + index)));
+        ReadItem { value, ..item }
+    }
+}
+
+/// The place in a list, counted from its beginning.
+fn index(list: &Value, key: &Value) -> Option<i64> {
+    let (Value::List(_), Value::Number(place)) = (list, key) else { return None };
+    Some(if *place < 0 { list.length().ok()? as i64 + place } else { *place })
+}
+
+/// The index of the first item in which two lists differ.
+fn first_difference(one: &Value, other: &Value) -> Option<Value> {
+    let (Value::List(_), Value::List(_)) = (one, other) else { return None };
+    let place = one.items().ok()?.iter().zip(other.items().ok()?).position(|(one, other)| *one != other)?;
+    Some(Value::Number(place as i64))
+}
+
+/// Whether a call runs code of the script with names of its own.
+fn is_opaque(number: u16) -> bool {
+    use Intrinsic::{All, Any, Count, SortByFunction};
+    matches!(Intrinsic::of(number), None | Some(All | Any | Count | SortByFunction))
+}
+
+fn has_opaque_call(expr: &Expr) -> bool {
+    matches!(expr.term, Term::Call(number, _) if is_opaque(number)) || operands(expr).into_iter().any(has_opaque_call)
+}
+
+fn operands(expr: &Expr) -> Vec<&Expr> {
+    match &expr.term {
+        Term::Value(_) | Term::Variable(_) | Term::Known(_) => Vec::new(),
+        Term::List(parts) | Term::Call(_, parts) | Term::Built(_, parts) => parts.iter().collect(),
+        Term::Map(pairs) => pairs.iter().flat_map(|(key, value)| value.iter().chain([key])).collect(),
+        Term::Not(inner) | Term::Minus(inner) => vec![inner],
+        Term::And(pair) | Term::Or(pair) | Term::Both(_, pair) | Term::At(pair) => vec![&pair.0, &pair.1],
+        Term::Part(parts) => [&parts.0].into_iter().chain(&parts.1).chain(&parts.2).collect(),
+    }
+}
