@@ -1,6 +1,7 @@
 //! What nodes showed before they crashed. A program's files mean nothing to us, so the picture keeps this instead.
-//! It also keeps what they showed before they deleted entries.
+//! It also keeps what they showed before they deleted entries, and what became of the entries that they applied.
 
+use super::no_effect::NoEffect;
 use super::{card, recording};
 use netsplit_protocols::shared::disk_card::entry_at;
 use netsplit_run::Session;
@@ -19,6 +20,10 @@ type LastShown = (Card, Option<Replica>);
 pub struct BeforeCrashes {
     crashes: BTreeMap<NodeId, (EventId, Option<LastShown>)>,
     deletions: BTreeMap<NodeId, (EventId, Card)>,
+    /// A server, and the last index that it has applied...
+    pub(super) applied: Option<(NodeId, u64)>,
+    /// ...and its entries up to there that have changed nothing.
+    pub(super) without_effect: BTreeMap<u64, NoEffect>,
 }
 
 impl BeforeCrashes {

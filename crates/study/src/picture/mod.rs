@@ -16,6 +16,7 @@ mod history;
 mod inbox;
 mod labels;
 mod logs;
+mod no_effect;
 mod own;
 mod partition;
 mod phase_history;
@@ -47,7 +48,8 @@ pub mod internal {
     pub use super::crashed::BeforeCrashes;
     pub use super::history::{Throughput, previous_requests, throughput};
     pub use super::inbox::{Stack, WAITS_AT, inboxes};
-    pub use super::logs::{LogCell, LogRow, Logs};
+    pub use super::logs::{LogCell, LogRow, Logs, Read};
+    pub use super::no_effect::NoEffect;
     pub use super::own::{
         PictureHistory, Symbol, has_logs, named_kind, of_kind, opening, own, own_kind, own_with, symbols,
     };

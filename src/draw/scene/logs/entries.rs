@@ -9,7 +9,7 @@ use crate::draw::surface::Align;
 use crate::draw::wrong;
 use netsplit_sim::card::{Item, Row, words};
 use netsplit_sim::{NodeId, told};
-use netsplit_study::picture::internal::{LogCell, LogRow};
+use netsplit_study::picture::internal::{LogCell, LogRow, NoEffect, Read};
 use netsplit_study::picture::value_text;
 
 /// The least width of a column, in pixels.
@@ -21,6 +21,12 @@ const MEASURED: usize = 12;
 fn abbreviated(command: &str) -> String {
     let parts = command.split_once(' ').filter(|(name, _)| name.chars().all(char::is_alphabetic));
     parts.map_or_else(|| command.to_owned(), |(name, rest)| format!("{name:.1} {rest}"))
+}
+
+/// The box of an entry that conflicts with a committed one. It has lost the colour of its value.
+pub(super) fn conflicting(rect: Rect) -> Shape {
+    let corner = (rect.size.y / 4.0).min(6.0);
+    Shape::Box { rect, corner, fill: Some(Colour::Surface), pen: Some(Pen::dashed(Colour::Danger, 1.5)) }
 }
 
 impl Table<'_> {
@@ -88,17 +94,35 @@ impl Table<'_> {
         }
     }
 
-    /// A line through all rows after the last committed entry, with a word at its foot.
+    /// The left edge of an index's column, or the nearest edge in view.
+    fn edge(&self, index: u64) -> f64 {
+        self.entries + self.cell.x * (index.clamp(self.window.start, self.window.end) - self.window.start) as f64
+    }
+
+    /// A line through all rows after the last committed entry, with a word at its foot. In a row with conflicting entries,
+    /// it passes before those.
     pub(super) fn commit_line(&mut self) {
         let (lang, logs) = (self.setting.lang, self.view.logs);
         let Some(index) = logs.committed.filter(|index| *index > 0 && !self.window.is_empty()) else { return };
         let next = index.saturating_add(1);
-        let x =
-            self.entries + self.cell.x * (next.clamp(self.window.start, self.window.end) - self.window.start) as f64;
+        let x = self.edge(next);
         let (top, y) = (self.body.corner().y - GAP, self.body.at(0.0, 1.0).y + HEAD / 2.0 + 1.0);
         let word = if logs.has_slots { told!("chosen", "已选定") } else { told!("committed", "已提交") };
         let text = if (self.window.start..=self.window.end).contains(&next) {
-            self.add(Shape::line(point(x, top), point(x, y + LINE / 2.0), Pen::COMMITTED));
+            let mut points = vec![point(x, top)];
+            for (nth, row) in self.rows.iter().enumerate() {
+                let Some(own) = row.first_conflicting().filter(|own| *own < next && !logs.has_slots) else { continue };
+                let [above, below] = [-0.5, 0.5].map(|side| self.y(nth) + side * self.cell.y);
+                // The row above may have made the same detour.
+                if points.pop_if(|last| (last.y - above).abs() < 0.5).is_none() {
+                    points.push(point(x, above));
+                }
+                points.extend([point(self.edge(own), above), point(self.edge(own), below), point(x, below)]);
+            }
+            points.push(point(x, y + LINE / 2.0));
+            for pair in points.windows(2).filter(|pair| pair[0] != pair[1]) {
+                self.add(Shape::line(pair[0], pair[1], Pen::COMMITTED));
+            }
             word
         } else {
             told!([word], "{word} up to {index}", "{word}到 {index}")
@@ -166,7 +190,7 @@ impl Table<'_> {
             self.tag(row.node, point(end + GAP, y));
         }
         if let Some((left, data)) = self.data.zip(row.data.as_ref()) {
-            self.keys(data, point(left, y), row.is_read);
+            self.keys(data, point(left, y), row.read);
         }
     }
 
@@ -190,11 +214,18 @@ impl Table<'_> {
     }
 
     fn entry(&mut self, row: &LogRow, entry: &LogCell, rect: Rect) {
-        self.add(Shape::Value { rect, tone: entry.tone, is_settled: entry.is_committed });
         let ink = if entry.is_committed { Colour::OnTone } else { Colour::Text };
+        self.add(match entry.no_effect {
+            Some(NoEffect::Conflict) => conflicting(rect),
+            Some(_) => Shape::Value { rect, tone: 0, is_settled: entry.is_committed },
+            None => Shape::Value { rect, tone: entry.tone, is_settled: entry.is_committed },
+        });
         let (mut at, mut room) = (rect.middle, rect.size.x - 3.0);
         match self.term(row, entry, if self.has_two_lines() { room - 2.0 } else { 0.0 }) {
             Some(term) if self.has_two_lines() => {
+                // The terms show why entries conflict.
+                let reason = entry.no_effect.filter(|it| *it != NoEffect::Conflict);
+                let term = reason.map_or(term, |it| self.setting.lang.pick(it.word()));
                 let half = (rect.size.y / 5.0).max(LINE / 2.0);
                 self.write(&term, (at.plus(point(0.0, half)), Align::Middle), room, Font::Small, ink);
                 at.y -= half;
@@ -215,6 +246,10 @@ impl Table<'_> {
         });
         let font = fonts.find(|font| font.width(&command) + 3.0 <= room).unwrap_or(Font::Small);
         self.write(&command, (at, Align::Middle), room, font, ink);
+        if entry.no_effect.is_some() {
+            let half = point(font.width(&command).min(room) / 2.0, 0.0);
+            self.add(Shape::line(at.minus(half), at.plus(half), Pen::solid(ink, 1.0)));
+        }
     }
 
     /// A term is spelt out if that fits into `room`. A ballot is written only where it begins.
@@ -230,22 +265,23 @@ impl Table<'_> {
     }
 
     /// The data is bare text after an arrow, so that nobody takes it for more entries. A read frames it.
-    fn keys(&mut self, data: &Row, mut left: Point, is_read: bool) {
+    fn keys(&mut self, data: &Row, mut left: Point, read: Option<Read>) {
         let lines = data.items.len().min((self.band_height() / LINE) as usize);
         if lines > 0 {
             self.add(Shape::arrow(left, left.plus(point(LINE, 0.0)), Pen::solid(Colour::StrongLine, 1.0)));
         }
-        let right = self.body.at(1.0, 0.0).x + if is_read { -2.0 } else { GAP };
-        if is_read {
+        let right = self.body.at(1.0, 0.0).x + if read.is_some() { -2.0 } else { GAP };
+        if let Some(read) = read {
+            let (word, pen) = match read {
+                Read::Waiting => (words("waiting", "等待中"), Pen::dashed(Colour::Muted, 1.5)),
+                Read::Answered => (words("read", "读取"), Pen::solid(Colour::Ok, 2.0)),
+            };
             let half = self.band_height() / 2.0;
             let rect = Rect::between(left.plus(point(LINE, -half)), point(right, left.y + half));
-            self.add(Shape::Box { rect, corner: 6.0, fill: None, pen: Some(Pen::solid(Colour::Ok, 2.0)) });
+            self.add(Shape::Box { rect, corner: 6.0, fill: None, pen: Some(pen) });
             if LINE * (lines + 1) as f64 <= rect.size.y {
-                let (word, at) = (
-                    self.setting.lang.of(words("read", "读取")),
-                    left.plus(point(LINE + GAP, -LINE * lines as f64 / 2.0)),
-                );
-                self.write(word, (at, Align::Start), rect.size.x, Font::SmallStrong, Colour::Ok);
+                let at = left.plus(point(LINE + GAP, -LINE * lines as f64 / 2.0));
+                self.write(self.setting.lang.of(word), (at, Align::Start), rect.size.x, Font::SmallStrong, pen.colour);
                 left.y += LINE / 2.0;
             }
         }

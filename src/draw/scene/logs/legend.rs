@@ -1,5 +1,6 @@
-//! Explains the timers and the dashed entries, in the room that is left below the rows.
+//! Explains the conflicting entries, the timers and the dashed entries, in the room that is left below the rows.
 
+use super::entries::conflicting;
 use super::{GAP, HEAD, LINE, Table};
 use crate::draw::geometry::{Rect, point};
 use crate::draw::metrics::Font;
@@ -12,6 +13,12 @@ impl Table<'_> {
     pub(super) fn legend(&mut self) {
         if !self.is_ring || !self.setting.picked.is_empty() {
             return;
+        }
+        let text = words("conflicts with a committed entry", "与已提交的条目冲突");
+        if self.rows.iter().any(|row| row.first_conflicting().is_some_and(|index| index < self.window.end))
+            && let Some(rect) = self.explain(text, [self.entries, self.role])
+        {
+            self.add(conflicting(rect));
         }
         if self.view.direction.shows_timers()
             && self.rows.iter().any(|row| row.timer.is_some())
@@ -26,7 +33,8 @@ impl Table<'_> {
                 pen: Pen::solid(Colour::Accent, 2.5),
             });
         }
-        let mut dashed = self.rows.iter().flat_map(|row| &row.entries).filter(|it| !it.is_committed);
+        let mut dashed =
+            self.rows.iter().flat_map(|row| &row.entries).filter(|it| !it.is_committed && it.no_effect.is_none());
         let text = words("the node does not know yet", "该节点还不知道");
         let right = self.body.at(1.0, 0.0).x - self.explanation_width(text) - GAP;
         if dashed.any(|it| self.window.contains(&it.index) && Some(it.index) <= self.view.logs.committed)

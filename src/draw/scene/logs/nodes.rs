@@ -77,7 +77,8 @@ impl Table<'_> {
             self.scene.label_arrow(answer, lang.of(words("answer", "响应")), Colour::Text);
         }
         for arrow in confirmations {
-            if row.is_read && self.scene.label_arrow(arrow, lang.of(words("still leader", "仍是领导者")), Colour::Ok)
+            if row.read.is_some()
+                && self.scene.label_arrow(arrow, lang.of(words("still leader", "仍是领导者")), Colour::Ok)
             {
                 break;
             }
@@ -125,7 +126,7 @@ impl Table<'_> {
     fn remark(&self, row: &LogRow) -> Vec<Item> {
         let (logs, picked) = (self.view.logs, self.setting.picked);
         let groups: Vec<_> = picked.iter().filter(|it| it.members.contains(&row.node)).collect();
-        let is_counted = |it: &&LogRow| it.supporters.contains(&row.node) && !it.is_read && self.shows_remark(it);
+        let is_counted = |it: &&LogRow| it.supporters.contains(&row.node) && it.read.is_none() && self.shows_remark(it);
         let shows_vote = logs.has_election() || (logs.wrong.is_none() && !self.setting.tags.is_empty());
         match (&groups[..], &row.role) {
             ([group], _) => group.label.clone(),

@@ -5,13 +5,15 @@
 
 mod multi_paxos;
 mod raft;
+mod raft_effects;
 mod raft_read;
 mod row;
 
-pub use row::{LogCell, LogRow};
+pub use row::{LogCell, LogRow, Read};
 
 use super::clients::server_count;
 use super::crashed::BeforeCrashes;
+use super::no_effect::NoEffect;
 use super::{card_of, recording};
 use netsplit_protocols::multi_paxos::MultiPaxos;
 use netsplit_protocols::picture::PictureKind;
@@ -80,11 +82,36 @@ impl Logs {
             Logs::of_own_code(session, before)?
         };
         logs.committed = logs.committed.or(logs.rows.iter().filter_map(|row| row.committed).max());
-        if logs.wrong.is_none() && session.violations().iter().any(|it| it.event.0 < world.events()) {
+        if session.violations().iter().all(|it| it.event.0 >= world.events()) {
+            // After a violation, it may be the committed entry that is lost.
+            logs.mark_conflicts();
+        } else if logs.wrong.is_none() {
             logs.wrong = logs.first_conflict();
             logs.caption = logs.caption.take().map(|usual| logs.conflict_text(names).unwrap_or(usual));
         }
         (!logs.rows.is_empty()).then_some(logs)
+    }
+
+    /// Marks the entries in whose place another is committed. Unlike slots, entries also depend on those before them.
+    fn mark_conflicts(&mut self) {
+        let committed: Vec<LogCell> =
+            self.rows.iter().flat_map(|row| &row.entries).filter(|entry| entry.is_committed).cloned().collect();
+        let has_slots = self.has_slots;
+        // A program may show only a part of each command, and a slot's command may be chosen again in a later ballot.
+        let differ = |a: &LogCell, b: &LogCell| match a.term.is_some() && !has_slots {
+            true => a.term != b.term,
+            false => a.command != b.command,
+        };
+        for row in &mut self.rows {
+            let mut conflicts = false;
+            for entry in row.entries.iter_mut().filter(|entry| !entry.is_committed) {
+                conflicts &= !has_slots && entry.term.is_some();
+                conflicts |= committed.iter().any(|other| other.index == entry.index && differ(entry, other));
+                if conflicts {
+                    entry.no_effect = Some(NoEffect::Conflict);
+                }
+            }
+        }
     }
 
     fn of_own_code(session: &dyn Session, before: &mut BeforeCrashes) -> Option<Logs> {
@@ -123,12 +150,9 @@ impl Logs {
 
     /// The first index at which an outdated leader has an entry that can never be committed, because another is.
     pub fn divergence(&self) -> Option<u64> {
-        let is_replaced = |own: &&LogCell| {
-            self.rows.iter().filter_map(|row| row.entry(own.index)).any(|it| it.is_committed && it.term != own.term)
-        };
         let outdated =
             self.rows.iter().filter(|row| row.prominence == Prominence::Leading && !self.leads_latest_term(row));
-        outdated.flat_map(|row| &row.entries).filter(is_replaced).map(|entry| entry.index).min()
+        outdated.filter_map(LogRow::first_conflicting).min()
     }
 
     /// The caption, and a line for each node. `names` are by id.

@@ -1,9 +1,11 @@
 //! The logs of Raft's servers, with what each candidate and leader is counting.
 
 use super::Logs;
+use super::raft_effects::without_effect;
 use super::raft_read::confirmers;
-use super::row::{LogCell, LogRow, counted, remark};
+use super::row::{LogCell, LogRow, Read, counted, remark};
 use crate::picture::crashed::BeforeCrashes;
+use crate::picture::no_effect::NoEffect;
 use crate::picture::tone::value_text;
 use crate::picture::{card_of, requests};
 use netsplit_protocols::raft::{Bug, Line, Raft, Reads, Role, Server, View};
@@ -39,6 +41,7 @@ pub(super) fn logs(session: &dyn Session, world: &World<Raft>, names: &[String],
         rows.push(LogRow { overwritten: overwritten(session, now, &row, before), ..row });
         statuses.push(status.clone());
     }
+    cluster.mark_without_effect(&mut rows, before);
     cluster.committed = rows.iter().filter_map(|row| row.committed).max().unwrap_or(0);
     cluster.rows.clone_from(&rows);
     for (row, status) in rows.iter_mut().zip(&statuses) {
@@ -66,6 +69,31 @@ fn overwritten(session: &dyn Session, now: &NodeNow, row: &LogRow, before: &mut 
     LogRow::from_card(session, now, log).entries.into_iter().find(is_replaced)
 }
 
+fn committed_text(leader: &str, entry: &Bilingual, no_effect: Option<NoEffect>) -> Bilingual {
+    match no_effect {
+        Some(NoEffect::SessionExpired) => told!(
+            [entry],
+            "{entry} is committed, but refused: its session has expired",
+            "{entry} 已提交，但被拒绝：它的会话已过期"
+        ),
+        Some(NoEffect::OtherValue) => told!(
+            [entry],
+            "{entry} is committed, but refused: it expected another value",
+            "{entry} 已提交，但被拒绝：它期望的是另一个值"
+        ),
+        Some(NoEffect::Retry) => told!(
+            [entry],
+            "{entry} is committed twice, but runs once: its session knows the retry",
+            "{entry} 提交了两次，但只执行一次：会话认出了这次重试"
+        ),
+        Some(NoEffect::Conflict) | None => told!(
+            [entry],
+            "The leader {leader} has committed {entry}: a majority stores it",
+            "领导者 {leader} 已提交 {entry}：多数派已存储它"
+        ),
+    }
+}
+
 struct Cluster<'a> {
     session: &'a dyn Session,
     world: &'a World<Raft>,
@@ -90,6 +118,22 @@ impl Cluster<'_> {
             committed: Some(server.map_or(kept, Server::commit_index)),
             data: Some(data.clone()),
             ..row
+        }
+    }
+
+    /// All servers do the same with a committed entry, so the one that has applied most is asked.
+    fn mark_without_effect(&self, rows: &mut [LogRow], before: &mut BeforeCrashes) {
+        let servers = rows.iter().filter_map(|row| Some((row.node, self.server(row.node)?)));
+        let Some((node, server)) = servers.max_by_key(|(_, server)| server.last_applied()) else { return };
+        let applied = (node, server.last_applied());
+        if before.applied != Some(applied) {
+            before.applied = Some(applied);
+            before.without_effect = without_effect(self.session.trace(), self.world.latest(node), server);
+        }
+        for entry in rows.iter_mut().flat_map(|row| &mut row.entries) {
+            if entry.term == server.log().term_at(entry.index).map(|term| term.to_string()) {
+                entry.no_effect = before.without_effect.get(&entry.index).copied();
+            }
         }
     }
 
@@ -125,7 +169,7 @@ impl Cluster<'_> {
         let is_older = leader.log().last_term() < term;
         row.remark = remark(status);
         if Topic::of(status) == Some(Topic::Confirmations) {
-            (row.supporters, row.is_read) = (members, true);
+            (row.supporters, row.read) = (members, Some(Read::Waiting));
             return told!(
                 "A read waits until a majority confirms that {name} still leads",
                 "读请求在等待多数派确认 {name} 仍是领导者"
@@ -149,7 +193,7 @@ impl Cluster<'_> {
             row.remark = vec![Item::note(words("confirmed", "已确认")), Item::votes(members.clone(), all / 2 + 1)];
             row.supporters = members;
             row.reader = Some(reader);
-            row.is_read = true;
+            row.read = Some(Read::Answered);
         }
         match self.answered_read(leader) {
             _ if leader.configuration().is_joint() => told!(
@@ -158,21 +202,19 @@ impl Cluster<'_> {
             ),
             Some((value, read)) if !is_open => {
                 let has_it = row.data.as_ref().is_some_and(|data| data.items.contains(&value));
-                row.is_read |= has_it && leader.settings().config.reads != Reads::Stale;
+                if has_it && leader.settings().config.reads != Reads::Stale {
+                    row.read = Some(Read::Answered);
+                }
                 read
             }
-            _ if row.is_read => told!(
+            _ if row.read.is_some() => told!(
                 "A majority has confirmed {name}, so it answers the read",
                 "多数派已确认 {name}，所以它响应读请求"
             ),
             _ if Topic::of(status) != Some(Topic::Copies) || (is_older && !is_open) => {
                 told!("{name} leads term {term}", "{name} 是任期 {term} 的领导者")
             }
-            _ if !is_open => told!(
-                [entry],
-                "The leader {name} has committed {entry}: a majority stores it",
-                "领导者 {name} 已提交 {entry}：多数派已存储它"
-            ),
+            _ if !is_open => committed_text(name, &entry, row.entry(last).and_then(|it| it.no_effect)),
             _ => self.open_entry(leader, &entry, row),
         }
     }

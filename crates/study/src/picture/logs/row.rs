@@ -1,5 +1,6 @@
 //! One node with its log, from its card or from the state that its program shows.
 
+use crate::picture::no_effect::NoEffect;
 use crate::picture::tone::{tone, value_text};
 use netsplit_run::program::internal::{LogEntry, Replica};
 use netsplit_run::{NodeNow, Session};
@@ -43,8 +44,8 @@ pub struct LogRow {
     pub compacted: u64,
     /// The keys and values that its committed entries have led to.
     pub data: Option<Row>,
-    /// Whether a read waits for that data, or has just returned it.
-    pub is_read: bool,
+    /// The latest read of that data.
+    pub read: Option<Read>,
     /// The client whose read it has answered, after its supporters confirmed it.
     pub reader: Option<NodeId>,
 }
@@ -62,6 +63,37 @@ pub struct LogCell {
     pub tone: usize,
     /// Whether it is drawn solid.
     pub is_committed: bool,
+    /// Why its command does not change the data.
+    pub no_effect: Option<NoEffect>,
+}
+
+/// How far a read has come.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Read {
+    /// It waits for a majority to confirm the leader.
+    Waiting,
+    /// It has just returned the data.
+    Answered,
+}
+
+impl LogCell {
+    fn text(&self, has_slots: bool) -> Bilingual {
+        let LogCell { index, term, command, .. } = self;
+        let text = match term {
+            Some(term) if has_slots => {
+                told!([command], "slot {index} in ballot {term} {command}", "槽位 {index} 轮次 {term} {command}")
+            }
+            None if has_slots => told!([command], "slot {index} {command}", "槽位 {index} {command}"),
+            Some(term) => {
+                told!([command], "entry {index} of term {term} {command}", "任期 {term} 的条目 {index} {command}")
+            }
+            None => told!([command], "entry {index} {command}", "条目 {index} {command}"),
+        };
+        match self.no_effect.map(NoEffect::word) {
+            Some(word) => told!([text, word], "{text} ({word})", "{text}（{word}）"),
+            None => text,
+        }
+    }
 }
 
 impl LogRow {
@@ -73,6 +105,7 @@ impl LogRow {
             term: term.map(|term| term.to_string()),
             tone: tone(&term.map_or_else(|| Value::new(command), Value::new)),
             is_committed: state.committed.is_none_or(|last| *index <= last),
+            no_effect: None,
         };
         LogRow {
             node,
@@ -90,7 +123,7 @@ impl LogRow {
             committed: state.committed,
             compacted: 0,
             data: None,
-            is_read: false,
+            read: None,
             reader: None,
         }
     }
@@ -113,7 +146,8 @@ impl LogRow {
                 _ => Value::new(text(item.parts(), session.names()).en),
             };
             let term = term_of(&value).map(str::to_owned);
-            LogCell { index, command: value_text(&value), term, tone: tone(&value), is_committed: value.settled }
+            let (command, tone) = (value_text(&value), tone(&value));
+            LogCell { index, command, term, tone, is_committed: value.settled, no_effect: None }
         };
         let (face, roles) = (now.face.as_ref(), session.about().roles);
         let role = roles.iter().find(|role| roles.len() > 1 && face.is_some_and(|face| face.role == role.name));
@@ -133,6 +167,11 @@ impl LogRow {
     /// Its entry at an index, if it shows that.
     pub fn entry(&self, index: u64) -> Option<&LogCell> {
         self.entries.iter().find(|entry| entry.index == index)
+    }
+
+    /// The index of its first entry that conflicts with a committed one.
+    pub fn first_conflicting(&self) -> Option<u64> {
+        self.entries.iter().find(|entry| entry.no_effect == Some(NoEffect::Conflict)).map(|entry| entry.index)
     }
 
     /// Its vote in words. `names` are by id.
@@ -166,22 +205,14 @@ impl LogRow {
             (!self.remark.is_empty()).then(|| text(&self.remark, names)),
             self.data.as_ref().map(|data| data.text(names)),
             (self.compacted > 0).then(|| told!("snapshot up to {}", "快照至 {}", self.compacted)),
+            (self.read == Some(Read::Waiting)).then(|| told!("a read waits", "有读请求在等待")),
             self.deletion(),
             Some(self.end()),
             self.committed.map(|index| told!("committed up to {index}", "已提交到 {index}")),
             wrong.map(|index| told!("marked at index {index}", "索引 {index} 已标出")),
         ];
         let is_told = |it: &&LogCell| Some(it.index + TOLD_ENTRIES) > self.last || Some(it.index) == wrong;
-        let entries = self.entries.iter().filter(is_told).map(|LogCell { index, term, command, .. }| match term {
-            Some(term) if has_slots => {
-                told!([command], "slot {index} in ballot {term} {command}", "槽位 {index} 轮次 {term} {command}")
-            }
-            None if has_slots => told!([command], "slot {index} {command}", "槽位 {index} {command}"),
-            Some(term) => {
-                told!([command], "entry {index} of term {term} {command}", "任期 {term} 的条目 {index} {command}")
-            }
-            None => told!([command], "entry {index} {command}", "条目 {index} {command}"),
-        });
+        let entries = self.entries.iter().filter(is_told).map(|entry| entry.text(has_slots));
         let (name, all) = (&names[self.node.index()], head.into_iter().flatten().chain(entries));
         let all = all.reduce(|all, one| told!([all, one], "{all}; {one}", "{all}；{one}")).unwrap_or_default();
         told!([all], "{name}: {all}", "{name}：{all}")
