@@ -394,7 +394,7 @@ pub(crate) const TYPES_SHOWN: Words = words("Message types", "消息类型");
 pub(crate) const NO_TYPES: Words = words("No message has been sent yet.", "尚未发送消息。");
 pub(crate) const GROUPS_SHOWN: Words = words("One lane for all", "合并为一行");
 pub(crate) const SHOW_EVERYTHING: Words = words("Show everything", "显示全部");
-pub(crate) fn hidden_nodes(count: impl Display) -> Bilingual { told!("{count} nodes hidden", "隐藏了 {count} 个节点") }
+pub(crate) fn hidden_nodes(count: impl Display) -> Bilingual { told!("Hidden nodes: {count}", "隐藏了 {count} 个节点") }
 pub(crate) const SAYING: Words = words("Only messages that say", "仅显示含有以下内容的消息");
 pub(crate) fn only_saying(words: impl Display) -> Bilingual { told!("only “{words}”", "仅“{words}”") }
 pub(crate) fn hidden_types(count: impl Display) -> Bilingual { told!("{count} message types hidden", "隐藏了 {count} 种消息") }

@@ -72,7 +72,7 @@ test("a node is hidden from its name's menu, and comes back", async () => {
   await page.mouse.click(first.x, first.y, { button: "right" });
   await page.getByRole("menuitem", { name: "More" }).click();
   await page.locator("[role=menuitem]", { hasText: "Hide in the diagram" }).click();
-  await page.locator("[data-left-out]", { hasText: "1 nodes hidden" }).waitFor();
+  await page.locator("[data-left-out]", { hasText: "Hidden nodes: 1" }).waitFor();
   await settled(page);
   // The second node is the first lane now.
   await page.mouse.click(first.x, first.y);
@@ -98,7 +98,7 @@ test("nodes and types of messages are chosen from a list, by keyboard too", asyn
   await page.locator("[data-left-out]", { hasText: "1 message types hidden" }).waitFor();
   await repainted(page, canvas(page), before);
   await sieve.locator("[data-sieve=nodes] input").nth(2).uncheck();
-  await page.locator("[data-left-out]", { hasText: "1 nodes hidden" }).waitFor();
+  await page.locator("[data-left-out]", { hasText: "Hidden nodes: 1" }).waitFor();
   assert.deepEqual(await violations(page), []);
   await page.keyboard.press("w");
   await becomes(() => sieve.count(), 0);

@@ -91,5 +91,7 @@ pub fn nearest(given: &str) -> Option<String> {
     let sandboxes = catalogue::protocols().iter().map(|about| sandbox_name(about.name));
     let names: Vec<_> = entries().map(|entry| entry.full_name()).chain(sandboxes).collect();
     let names: Vec<_> = names.iter().map(String::as_str).collect();
-    words::nearest(given, &names).map(str::to_owned)
+    // `raft/figure-8` is one slip from `raft/figure-16`, but the beginning of what was meant.
+    let begun = names.iter().copied().find(|name| name.strip_prefix(given).is_some_and(|rest| rest.starts_with('-')));
+    begun.or_else(|| words::nearest(given, &names)).map(str::to_owned)
 }

@@ -17,7 +17,7 @@ use crate::app::{context_actions, describe};
 use crate::locale::{Language, word};
 use netsplit_sim::NodeId;
 use netsplit_study::lesson::{Bilingual, NAMES, Picking, Piece, pieces, plain};
-use netsplit_text::{Words, words};
+use netsplit_text::{Words, told, words};
 use yew::prelude::*;
 
 /// The button that leads on.
@@ -64,7 +64,7 @@ fn step(app: &App, lesson: &LessonState, lab: &Lab, task: Task, language: Langua
         <>
             <p class="lesson-place">{ language.pick(place) }</p>
             <div class="lesson-said" aria-live="polite">
-                { for lesson.outcome().map(|outcome| told(outcome, language)) }
+                { for lesson.outcome().map(|outcome| told(outcome, task == Task::Predict, language)) }
                 <div class="lesson-text">{ prose(lesson.text(), language) }</div>
             </div>
             { for lesson.guess(lab).map(|guess| html! {
@@ -133,12 +133,15 @@ fn picker(app: &App, picking: &Picking, lab: &Lab, language: Language) -> Html {
     }
 }
 
-/// What came of a prediction.
-fn told(outcome: &Outcome, language: Language) -> Html {
+/// What came of a prediction. Above another question, its answer would be taken for the answer to that one.
+fn told(outcome: &Outcome, is_above_question: bool, language: Language) -> Html {
     let answer = in_words(&outcome.answer, language);
-    let (class, sign, text) = match outcome.right {
-        true => ("outcome good", Icon::Check, word::guess_right(answer)),
-        false => ("outcome other", Icon::Close, word::guess_wrong(answer)),
+    let (class, sign) = if outcome.right { ("outcome good", Icon::Check) } else { ("outcome other", Icon::Close) };
+    let text = match (outcome.right, is_above_question) {
+        (true, true) => told!("Your last prediction was right.", "你的上一个预测是对的。"),
+        (false, true) => told!("The answer to the last question was: {answer}", "上一个问题的答案是：{answer}"),
+        (true, false) => word::guess_right(answer),
+        (false, false) => word::guess_wrong(answer),
     };
     html! {
         <>
