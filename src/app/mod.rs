@@ -2,6 +2,7 @@
 
 mod actions;
 mod address;
+mod best_scenarios;
 mod breakpoints;
 pub(crate) mod browser;
 mod builder;

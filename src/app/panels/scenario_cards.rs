@@ -3,15 +3,16 @@
 use super::controls::act;
 use crate::app::actions::dialog::close;
 use crate::app::actions::run;
-use crate::app::describe;
 use crate::app::handle::App;
 use crate::app::ui::{Dialog, Place};
+use crate::app::{best_scenarios, describe};
 use crate::locale::word;
 use netsplit_protocols::About;
-use netsplit_scenario::internal::sandbox_name;
+use netsplit_scenario::internal::{is_sandbox, sandbox_name};
 use netsplit_scenario::{Scenario, gallery};
 use netsplit_study::internal::Document;
 use netsplit_study::tag::Tag;
+use netsplit_text::told;
 use std::cell::OnceCell;
 use yew::prelude::*;
 
@@ -52,11 +53,34 @@ pub(super) fn entries() -> Vec<Entry> {
 
 /// The cards of some scenarios of one protocol, under its title.
 pub(super) fn group(app: &App, entries: &[&Entry]) -> Html {
+    section(app, entries, &[])
+}
+
+/// The same for all its scenarios. The first, the sandbox and the best ones are in view, and the others are folded.
+pub(super) fn best_first(app: &App, entries: &[&Entry]) -> Html {
+    let Some(best) = entries.first().and_then(|it| best_scenarios::of(it.about.name)) else {
+        return group(app, entries);
+    };
+    let is_start = |it: &&Entry| it.first || is_sandbox(&it.scenario);
+    let (mut shown, mut others): (Vec<&Entry>, Vec<&Entry>) = entries.iter().copied().partition(is_start);
+    for name in &best {
+        shown.extend(others.extract_if(.., |it| it.scenario.name == *name));
+    }
+    section(app, &shown, &others)
+}
+
+fn section(app: &App, entries: &[&Entry], folded: &[&Entry]) -> Html {
     let (language, Some(Entry { about, .. })) = (app.language(), entries.first()) else { return Html::default() };
     html! {
         <section class="gallery-group" key={about.name}>
             <h3>{ language.of(about.title) }<span class="gallery-summary">{ language.of(about.summary) }</span></h3>
             <ul class="cards">{ for entries.iter().map(|entry| card(app, entry)) }</ul>
+            if !folded.is_empty() {
+                <details class="gallery-more">
+                    <summary>{ language.pick(told!("{} more", "另有 {} 个", folded.len())) }</summary>
+                    <ul class="cards">{ for folded.iter().map(|entry| card(app, entry)) }</ul>
+                </details>
+            }
         </section>
     }
 }

@@ -2,7 +2,7 @@
 
 use super::controls::{act, button, run as give};
 use super::lessons::use_lessons;
-use super::scenario_cards::{Entry, entries, group};
+use super::scenario_cards::{Entry, best_first, entries, group};
 use super::scenario_index::{entry_id, index};
 use super::search_results::results;
 use super::use_app;
@@ -98,6 +98,8 @@ pub(super) fn Scenarios() -> Html {
                 { results(&app, &Search::new(&query), &shown, lessons.as_deref()) }
             } else if is_index {
                 { index(&app, &show.reform(Showing::Protocol), actions(&app, show.reform(|_| Showing::All))) }
+            } else if *showing != Showing::All {
+                { best_first(&app, &shown) }
             } else {
                 { for shown.chunk_by(|one, other| one.about.name == other.about.name).map(|of_one| group(&app, of_one)) }
             }

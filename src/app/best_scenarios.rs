@@ -1,0 +1,64 @@
+//! The scenarios that the gallery shows first.
+
+/// For each protocol, in the order in which one would teach them. They follow its first scenario and its sandbox.
+const BEST: &str = "
+raft: calm leader-crash minority-partition vote-not-durable figure-8-rule-off
+raft-kv: cut-off-stale cut-off-read-index lost-answers-no-sessions lost-answers lease-under-drift
+ping: slow-or-gone crossing wrong-asker
+lamport-clock: figure-1 total-order no-max-on-receive no-tick-on-send
+gossip: push pull split-town dies-out
+vector-clock: concurrent hearsay lost-and-late no-merge
+two-phase-commit: one-no blocked told-by-a-peer vote-not-forced
+three-phase-commit: calm coordinator-crash partition no-pre-commit-ack
+failure-detector: crash slow-or-dead jitter-timeout jitter-phi
+causal-broadcast: answer-overtakes no-order-needed cut-off deliver-on-receipt
+bully: worst-case comeback slow-is-dead two-sides
+chandy-lamport: on-its-way never-was channel-dropped not-fifo
+routing: cut-link counting-to-infinity split-horizon three-routers link-state
+reliable-link: bad-line receiver-crash gives-up no-deduplication
+clock-sync: calm server-gone lopsided ntp berkeley
+membership: crash asked-by-others long-pause partition
+lock: holder-crash no-fencing paused-holder clock-runs-wild
+ring-election: best-order worst-order leader-crash not-swallowed
+paxos: calm taken-over outvoted duel own-value
+multi-paxos: calm leader-crash same-slot cut-off-leader
+ben-or: unanimous crash half-and-half decides-at-f
+abd: minority-down half-written no-write-back no-majority
+crdt: offline add-wins non-idempotent-merge no-tombstone
+pbft: calm silent-primary equivocating-primary false-replier one-too-few
+sharded-kv: join leave fallback modulo-placement
+quorum-kv: stale-at-one refused-at-quorum siblings read-repair not-linearizable
+causal-kv: photo-first no-dependency-check site-alone not-sequential
+region-kv: split hot-key store-lost write-skew
+device-coordinator: leader-crash policy-on-the-way liar-over-raft liar-over-pbft
+load-balancer: slow-server-in-turn slow-server metastable retry-budget circuit-breaker
+mutual-exclusion: ricart-agrawala token-ring tie-deadlock duplicate-token
+primary-backup: calm async-failover replica-lag two-primaries
+kafka-replication: calm acks-one unclean-election truncate-to-watermark
+chain-replication: calm repair removed-tail gap
+spanner: no-commit-wait calm clock-outside-bound wound-wait
+chord: calm fingers join-without-list one-founder
+cache: stale-set stampede leases lost-invalidation
+";
+
+/// The full names of a protocol's best scenarios. Nothing if all are shown, as those for writing scripts are.
+pub(crate) fn of(protocol: &str) -> Option<Vec<String>> {
+    let names = BEST.lines().find_map(|line| line.strip_prefix(protocol)?.strip_prefix(": "))?;
+    Some(names.split(' ').map(|name| format!("{protocol}/{name}")).collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use netsplit_scenario::catalogue;
+
+    #[test]
+    fn every_protocol_has_some_and_each_is_a_later_scenario_of_its_own() {
+        for about in catalogue::protocols().iter().filter(|about| !about.scenarios.is_empty() && about.name != "script")
+        {
+            let later: Vec<_> = about.scenarios[1..].iter().map(|(name, _)| format!("{}/{name}", about.name)).collect();
+            for name in super::of(about.name).expect(about.name) {
+                assert!(later.contains(&name), "{name}");
+            }
+        }
+    }
+}
