@@ -86,7 +86,7 @@ const PICTURES = {
     fragment: "#lab/raft",
     async steps(page) {
       const solution = readFileSync(join(ROOT, "tests/labs/raft/solution.mjs"), "utf8");
-      await setCode(page, solution.replace("log[prevLogIndex]?.term !== prevLogTerm", "!log[prevLogIndex]"));
+      await setCode(page, solution.replace("nextIndex[peer] = log.length;", "nextIndex[peer] = log.length + 1;"));
       await page.locator("[data-action=examine]").click();
       await showShorter(page);
       await page.locator(".story-steps").waitFor();

@@ -37,6 +37,7 @@ function* nothingComesFromNowhere({ steps }, run) {
   let facts = [];
   for (const step of steps) {
     const event = run.events[step.event];
+    if (run.isLong && followsLeftOut(event, steps, run)) facts = facts.filter((it) => it.path[0] !== step.node);
     const message = run.received(event);
     if (message && !run.isTestClient(message.from) && !makers(steps, run, message.release).some((it) => it.number < step.number)) {
       yield `step ${step.number} gets ${message.type}, which no step has sent`;
@@ -65,6 +66,13 @@ function* nothingComesFromNowhere({ steps }, run) {
       facts = learnt(facts, { path: [step.node, ...path], value, step: step.number }, !change.gained);
     }
   }
+}
+
+/** Whether the last handler that ran at an event's node is no step. It may have changed anything. */
+function followsLeftOut(event, steps, run) {
+  let before = run.events[event.before];
+  while (before && (before.kind === "durable" || before.fault) && !steps.some((it) => it.event === before.event)) before = run.events[before.before];
+  return before !== undefined && !steps.some((it) => it.event === before.event);
 }
 
 const contradicts = (whole, part) => startsWith(part.path, whole.path) && !equal(at(whole.value, part.path.slice(whole.path.length)), part.value);
@@ -154,7 +162,8 @@ function* eventsAreNamedByStep({ steps, contradiction, cause, decisive, trigger 
       const isMessage = [run.received(event), ...run.sent(event)].some((it) => it?.type === (quoted ?? word) && (!to || it.to === to));
       const isRequest = quoted && requests.some((it) => [it.asked, it.invoked].includes(event)) && step.text.includes(quoted.split(" ")[0]);
       const isCrash = word === "crash" && step.faults.some((it) => CRASHES.includes(run.events[it.event].fault));
-      if (!isMessage && !isRequest && !isCrash && !(word === "value" && step.conflict)) yield `there is no ${phrase}`;
+      const isTimer = word === "timer" && event.timer !== undefined;
+      if (!isMessage && !isRequest && !isCrash && !isTimer && !(word === "value" && step.conflict)) yield `there is no ${phrase}`;
     }
   }
   for (const step of steps) {

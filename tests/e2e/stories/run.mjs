@@ -45,6 +45,8 @@ export class Run {
     this.link = link;
     this.flaws = events.pop().flaws ?? [];
     this.events = events;
+    /** A story leaves events out only in such a run. */
+    this.isLong = events.length > 500;
     this.isProgram = head.protocol === "program";
     this.toml = netsplit("show", link);
     this.source = this.toml.match(/^(?:script|source) = '''\n([^]*?)'''/m)?.[1] ?? "";
