@@ -94,7 +94,7 @@ function* nothingImportantIsFolded({ steps, conflicts }, run) {
   for (const { node, variable } of conflicts.filter((it) => it.variable)) {
     const changes = (step) => step.node === node && step.changes.some((it) => startsWith(pathOf(it.variable), pathOf(variable)));
     for (const step of steps.filter(changes).slice(-MOST_CHANGES)) {
-      if (step.folded && run.events[step.event].kind !== "start") yield `step ${step.number} is folded, but changes ${variable}`;
+      if (step.folded && run.events[step.event].kind !== "boot") yield `step ${step.number} is folded, but changes ${variable}`;
     }
   }
 }
