@@ -3,7 +3,7 @@
 use netsplit_run::link::decode;
 use netsplit_run::{Progress, Scenario, Session, file, gallery, open, open_link};
 use netsplit_sim::EventId;
-use netsplit_sim::trace::What;
+use netsplit_sim::trace::{Fate, What};
 use netsplit_study::flaws::flaws;
 use netsplit_study::internal::{all_needed, explain_with_progress, story_of};
 use netsplit_study::why::{Explanation, Failure, Sentence, Step, explain, steps};
@@ -45,6 +45,17 @@ fn explained(scenario: Scenario, name: &str) -> (Box<dyn Session>, Explanation) 
     for arrow in &drawn.arrows {
         let ends = [(arrow.sent, arrow.from), (arrow.received, arrow.to)];
         assert!(ends.iter().all(|(step, node)| step.is_none_or(|it| drawn.steps[it].node == Some(*node))), "{arrow:?}");
+        // It must be drawn as arriving after every step that its receiver took while it was on its way.
+        let arrival = match session.trace().message(arrow.message).unwrap().fate {
+            Fate::Delivered(event) => event,
+            _ => EventId::NONE,
+        };
+        let Some(sent) = arrow.sent.filter(|_| !arrow.is_lost) else { continue };
+        let end =
+            if arrow.is_in_flight { usize::MAX } else { arrow.received.or(arrow.arrives_before).unwrap_or(sent + 1) };
+        for (index, step) in drawn.steps.iter().enumerate().skip(sent + 1).filter(|(_, it)| it.node == Some(arrow.to)) {
+            assert_eq!(index < end, step.event < arrival, "{name}: step {} and {arrow:?}", step.number);
+        }
     }
     (session, explanation)
 }
@@ -563,6 +574,16 @@ fn every_failure_of_the_gallery_has_its_faults_in_view() {
         let mut folded = story_of(&why).steps.iter().filter(|step| step.is_folded);
         assert!(!why.steps.is_empty() && folded.all(|step| step.faults.is_empty()), "{}", lines(&why));
     }
+}
+
+#[test]
+fn a_check_in_rust_marks_its_own_facts_and_not_a_variable_that_changes_beside_them() {
+    let (_, why) = explained(of_gallery("ben-or/decides-at-f"), "agreement");
+    let marked = story_of(&why).steps.iter().filter(|step| step.is_conflict).map(|step| step.label());
+    assert_eq!(
+        marked.map(|it| format!("{} {}", it.en, it.zh)).collect::<Vec<_>>(),
+        ["decided 1 决定了 1", "decided 0 决定了 0"]
+    );
 }
 
 #[test]

@@ -26,6 +26,7 @@ mod ruler;
 mod search;
 mod sweep;
 mod theory;
+mod true_pictures;
 mod valency;
 mod verdicts;
 mod why;

@@ -43,8 +43,8 @@ fn a_commit_wait_stays_in_the_picture() {
     assert_eq!(
         lines[..2],
         [
-            "The commit waited, so even a slow clock reads the new balances",
-            "s1: commit timestamp 140; to be sure that 140 is past, it waits (70 to 151 ms)"
+            "The commit was answered only when its timestamp 140 was surely past",
+            "s1: earliest 185, latest 265; commit timestamp 140; to be sure that 140 is past, it waits (70 to 151 ms)"
         ]
     );
 }

@@ -107,7 +107,7 @@ fn lines<'a>(sequence: &'a Sequence, columns: &Columns, rows: &[Row]) -> Vec<Lin
 
 /// The height at which a message ends that no step in view receives: at its fold, or below all steps if it is still in flight.
 fn arrival(sequence: &Sequence, arrow: &Arrow, rows: &[Row]) -> Option<f64> {
-    match arrow.received {
+    match arrow.received.or(arrow.arrives_before) {
         Some(index) => rows.iter().find(|row| row.index == sequence.owner(index)).map(|row| row.top),
         None => rows.last().filter(|_| arrow.is_in_flight).map(|row| row.bottom - SLOPE),
     }
@@ -115,7 +115,7 @@ fn arrival(sequence: &Sequence, arrow: &Arrow, rows: &[Row]) -> Option<f64> {
 
 /// Whether an arrow must end before its receiver, because the message has not arrived by then.
 fn is_under_way(arrow: &Arrow, row: usize, columns: &Columns) -> bool {
-    arrow.is_in_flight || columns.is_narrow && arrow.received.is_some_and(|index| index > row)
+    arrow.is_in_flight || columns.is_narrow && arrow.received.or(arrow.arrives_before).is_some_and(|index| index > row)
 }
 
 impl Line<'_> {

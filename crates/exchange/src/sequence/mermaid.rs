@@ -36,7 +36,7 @@ impl Sequence<'_> {
                 &over,
                 &[
                     format!("{}. {tags}{}", step.number, self.say(&step.text())),
-                    step.value.clone(),
+                    self.say(&step.label()),
                     self.say(&step.handler),
                     code,
                     self.folded_note(index),

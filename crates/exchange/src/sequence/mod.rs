@@ -75,7 +75,7 @@ impl Sequence<'_> {
     /// All that the row of a step shows, for people who do not see it.
     pub fn describe(self, index: usize) -> String {
         let step = &self.story.steps[index];
-        let mut parts = vec![format!("{}. {}", step.number, self.say(&step.text())), step.value.clone()];
+        let mut parts = vec![format!("{}. {}", step.number, self.say(&step.text())), self.say(&step.label())];
         parts.extend(self.arrows_at(index).map(|arrow| {
             let (label, from, to) = (self.label_in_row(arrow), self.name(arrow.from), self.name(arrow.to));
             self.say(&told!("{label} from {from} to {to}", "{from} 发给 {to} 的 {label}"))

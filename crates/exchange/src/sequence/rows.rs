@@ -117,8 +117,8 @@ fn lines(sequence: Sequence, step: &StoryStep, width: f64, is_expanded: bool) ->
 /// it if an arrow arrives.
 fn value(sequence: Sequence, index: usize, columns: &Columns, y: f64) -> Option<(Rect, String)> {
     let step = &sequence.story.steps[index];
-    let x = columns.x(step.node.filter(|_| !step.value.is_empty())?);
-    let words = step.value.clone();
+    let words = sequence.say(&step.label());
+    let x = columns.x(step.node.filter(|_| !words.is_empty())?);
     let width = Font::Code.width(&words) + 12.0;
     let room = columns.right - columns.left;
     let is_marked = step.is_conflict || step.is_decisive;

@@ -17,6 +17,7 @@ fn story(words: &str) -> Story {
         effects: Vec::new(),
         summary: told!("{words}", "{words}"),
         value: String::new(),
+        fact: Default::default(),
         handler: Bilingual::default(),
         line: Some((7, words.to_owned())),
         is_crash: false,
@@ -38,6 +39,7 @@ fn story(words: &str) -> Story {
         label: told!("{words}", "{words}"),
         is_lost: received.is_none(),
         is_in_flight: false,
+        arrives_before: None,
     };
     let (steps, arrows) = (vec![step(0), step(1), step(2)], vec![arrow(0, Some(2)), arrow(1, None)]);
     Story { contradiction: told!("{words}", "{words}"), steps, arrows, ..Story::default() }

@@ -31,6 +31,8 @@ const LONGEST: u32 = 200_000;
 const MOST_FACTS: usize = 3;
 const LONGEST_FACT: usize = 300;
 const MOST_NODES: usize = 5;
+/// A fact of so many characters can stand beside its node.
+const SHORT_FACT: usize = 28;
 
 /// Something that went wrong in a run: a violated invariant, answers that a consistency model forbids, or a deadlock.
 #[derive(Clone, Debug)]
@@ -288,6 +290,13 @@ impl Failure {
                 self.places.push(place);
             }
         }
+    }
+
+    /// What a check says of the node of an event, if that is short enough to stand beside the node: "decided 1".
+    pub(super) fn short_fact(&self, event: EventId) -> Option<Bilingual> {
+        let Kind::Invariant(violation) = &self.kind else { return None };
+        let fact = violation.evidence.iter().find(|it| it.event == event)?;
+        (fact.text.chars().count() <= SHORT_FACT).then(|| Bilingual { en: fact.text.clone(), zh: fact.zh.clone() })
     }
 
     fn of_level(session: &dyn Session, level: Level) -> Option<Failure> {

@@ -76,6 +76,12 @@ pub fn fault_in_words(session: &dyn Session, fault: &FaultRow) -> Bilingual {
     }
 }
 
+/// Whether an intervention at these nodes ends a fault.
+pub(crate) fn is_repair(kind: InterventionKind, nodes: &[NodeId]) -> bool {
+    use InterventionKind::{Heal, Honest, Mend, Partition, Restart, Resume};
+    matches!(kind, Restart | Resume | Mend | Heal | Honest) || kind == Partition && nodes.is_empty()
+}
+
 /// The message that an intervention hits: `RequestVote n1 → n3`.
 fn aimed_at(session: &dyn Session, fault: &FaultRow) -> Option<Bilingual> {
     let (wanted, trace) = (fault.aim.message?, session.trace());

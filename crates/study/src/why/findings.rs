@@ -208,15 +208,22 @@ impl<'a> Findings<'a> {
         });
         let triggers = self.triggers.steps(outline);
         let decisive = self.decisive();
+        let conflicts = self.conflicts();
+        let is_unnamed = conflicts.is_empty() && outline.code.is_narrated();
         for step in &mut steps {
             step.is_decisive = decisive.as_ref().is_some_and(|(number, _)| *number == step.number);
             step.is_trigger = triggers.contains(&step.number);
+            // A check in Rust names no variable, so a change that is merely needed must not pass for the wrong value.
+            if let Some(fact) = failure.short_fact(step.event).filter(|_| is_unnamed) {
+                (step.value, step.fact) = (String::new(), fact);
+                step.effects.iter_mut().for_each(|effect| effect.is_disputed = false);
+            }
         }
         let culprit = bug.map(|bug| bug.what.localise()).or_else(|| self.broken_assumptions());
         Story {
             name: failure.name.to_owned(),
             contradiction: failure.sentence(&|event| self.step_of_fact(event)),
-            conflicts: self.conflicts(),
+            conflicts,
             bug: bug.map(|bug| bug.name.to_owned()),
             cause: culprit.or(wait).or_else(|| sums_text(outline)).unwrap_or_default(),
             steps,

@@ -41,6 +41,7 @@ pub use contradiction::{contradiction_in_words, edge_in_words};
 pub use explanation::{Chance, Explanation, USUAL_STEPS, explain};
 pub use failure::{DEADLOCK, Failure};
 pub use faults::fault_in_words;
+pub(crate) use faults::is_repair;
 pub use field::{BadField, FieldShape, StateField};
 pub use goal::Asked;
 pub use needs::{Answer, Needs, Unanswered};

@@ -73,6 +73,9 @@ pub struct StoryStep {
     pub summary: Bilingual,
     /// The answer or the main change, if a few characters can say it: `votedFor = n1`.
     pub value: String,
+    /// What a check says of the step's node, if that stands in place of a value: "decided 1".
+    #[serde(with = "Sides")]
+    pub fact: Bilingual,
     /// The small variables that it is known to have read, with their values.
     pub reads: Vec<(String, Value)>,
     /// Its changes, the main one first.
@@ -111,6 +114,15 @@ pub struct StepEffect {
 }
 
 impl StoryStep {
+    /// The few characters that stand beside its node: its fact, or else its value.
+    pub fn label(&self) -> Bilingual {
+        if self.fact.en.is_empty() {
+            Bilingual { en: self.value.clone(), zh: self.value.clone() }
+        } else {
+            self.fact.clone()
+        }
+    }
+
     /// Who does what, in one sentence.
     pub fn text(&self) -> Bilingual {
         sentence(&self.heading, &Vec::from_iter(self.effects.iter().map(|effect| effect.text.clone())))
@@ -150,6 +162,8 @@ pub struct Arrow {
     pub is_lost: bool,
     /// Whether it is still on its way at the last step, to a node that has steps.
     pub is_in_flight: bool,
+    /// The index of the first step after its arrival, if that is no step and its receiver has had one since it was sent.
+    pub arrives_before: Option<usize>,
 }
 
 impl Story {

@@ -3,7 +3,7 @@
 use super::{Membership, Phase, Status};
 use netsplit_common::picture::{Cell, Emphasis, Grid, Picture, mention};
 use netsplit_sim::card::{Item, Words, words};
-use netsplit_sim::{Bilingual, Localise, NodeId, World, told};
+use netsplit_sim::{Bilingual, Condition, Localise, NodeId, World, told};
 
 /// A larger group has no room for a cell for each pair.
 const MOST: usize = 40;
@@ -54,6 +54,13 @@ fn caption(world: &World<Membership>) -> Bilingual {
         let (name, (is_up, active, suspect, failed)) = (mention(of), facts(of));
         let (all, doubt) = (active + suspect + failed, suspect + failed);
         Some(match is_up {
+            true if doubt > 0 && world.condition(of) == Condition::Paused => (
+                0,
+                told!(
+                    "{name} is only paused, but {doubt} of {all} doubt it",
+                    "{name} 只是被暂停，但 {all} 个成员中有 {doubt} 个怀疑它"
+                ),
+            ),
             true if doubt > 0 => (
                 0,
                 told!(

@@ -1,6 +1,6 @@
 //! The picture of one replicated data type: each replica's state, part by part, and the rule that merges the parts.
 
-use super::{Crdt, GCounter, Lattice, Msg, State, Text, Type};
+use super::{Bug, Crdt, GCounter, Lattice, Msg, State, Text, Type};
 use netsplit_common::picture::{Cell, Grid, Picture, mention};
 use netsplit_sim::card::{Item, Value, words};
 use netsplit_sim::ordered::Set;
@@ -70,14 +70,21 @@ fn has_news(kind: Type, state: &State, other: &State) -> bool {
 }
 
 fn heads(kind: Type, world: &World<Crdt>, elements: &[&Text]) -> Vec<Vec<Item>> {
+    let has = |bug| world.ids().filter_map(|id| world.view(id)).any(|replica| replica.has_bug(bug));
     match kind {
         Type::GCounter | Type::PnCounter => {
-            let rule = Item::note(words("merge: keep the larger count", "合并：取较大的计数"));
+            let rule = Item::note(match kind == Type::GCounter && has(Bug::NonIdempotentMerge) {
+                true => words("merge, with the bug: add the counts", "合并（有缺陷）：把计数相加"),
+                false => words("merge: keep the larger count", "合并：取较大的计数"),
+            });
             let counts = world.ids().map(|id| vec![Item::Node(id), rule.clone()]);
             counts.chain([vec![Item::word(words("sum", "总和"))]]).collect()
         }
         Type::OrSet => {
-            let rule = Item::note(words("merge: keep all adds and removes", "合并：保留所有添加和移除"));
+            let rule = Item::note(match has(Bug::NoTombstone) {
+                true => words("with the bug, a remove leaves no trace", "有缺陷时，移除不留痕迹"),
+                false => words("merge: keep all adds and removes", "合并：保留所有添加和移除"),
+            });
             elements.iter().map(|it| vec![Item::number(it), rule.clone()]).collect()
         }
         Type::LwwRegister => {

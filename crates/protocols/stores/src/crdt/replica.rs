@@ -141,6 +141,10 @@ fn kind(op: &Op) -> Option<Type> {
 }
 
 impl Replica {
+    pub(super) fn has_bug(&self, bug: Bug) -> bool {
+        self.settings.broken(bug)
+    }
+
     /// Moves the state upward, by itself. Returns whether there was anything to do.
     fn update(&mut self, op: &Op, cx: &mut Cx<Crdt>) -> bool {
         let state = &mut self.disk.state;

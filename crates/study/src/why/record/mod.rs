@@ -158,8 +158,7 @@ impl Message {
 
 impl Fault {
     pub fn is_repair(&self) -> bool {
-        use InterventionKind::{Heal, Honest, Mend, Partition, Restart, Resume};
-        matches!(self.kind, Restart | Resume | Mend | Heal | Honest) || self.kind == Partition && self.nodes.is_empty()
+        super::is_repair(self.kind, &self.nodes)
     }
 
     pub fn is_crash(&self) -> bool {

@@ -101,6 +101,7 @@ impl Teller<'_> {
             effects: self.effects(),
             summary: self.summary(),
             value: self.value(),
+            fact: Bilingual::default(),
             reads: read_values(record, outline.code, event),
             changes: self.all_changes(),
             faults: fault.map(|fault| fault.event).into_iter().chain(step.faults.clone()).collect(),
@@ -335,7 +336,12 @@ pub(in crate::why) fn arrows(outline: &Outline) -> Vec<Arrow> {
     for id in ids {
         let message = &record[id];
         let label = message_text(record, message);
+        let untold = message.arrival.filter(|_| index(message.arrival).is_none());
+        let is_overtaken = |arrival: &EventId| {
+            events.iter().any(|it| Some(*it) > message.sender && it < arrival && record[*it].node == Some(message.to))
+        };
         arrows.push(Arrow {
+            arrives_before: untold.filter(is_overtaken).and_then(|arrival| events.iter().position(|it| *it > arrival)),
             message: id,
             from: message.from,
             to: message.to,
