@@ -1,5 +1,7 @@
 //! The scenarios that the gallery shows first.
 
+use netsplit_scenario::gallery::{self, Entry};
+
 /// For each protocol, in the order in which one would teach them. They follow its first scenario and its sandbox.
 const BEST: &str = "
 raft: calm leader-crash minority-partition vote-not-durable figure-8-rule-off
@@ -16,10 +18,10 @@ bully: worst-case comeback slow-is-dead two-sides
 chandy-lamport: on-its-way never-was channel-dropped not-fifo
 routing: cut-link counting-to-infinity split-horizon three-routers link-state
 reliable-link: bad-line receiver-crash gives-up no-deduplication
-clock-sync: calm server-gone lopsided ntp berkeley
+clock-sync: calm server-gone lopsided round-trip-not-halved
 membership: crash asked-by-others long-pause partition
 lock: holder-crash no-fencing paused-holder clock-runs-wild
-ring-election: best-order worst-order leader-crash not-swallowed
+ring-election: calm leader-crash not-swallowed
 paxos: calm taken-over outvoted duel own-value
 multi-paxos: calm leader-crash same-slot cut-off-leader
 ben-or: unanimous crash half-and-half decides-at-f
@@ -29,14 +31,14 @@ pbft: calm silent-primary equivocating-primary false-replier one-too-few
 sharded-kv: join leave fallback modulo-placement
 quorum-kv: stale-at-one refused-at-quorum siblings read-repair not-linearizable
 causal-kv: photo-first no-dependency-check site-alone not-sequential
-region-kv: split hot-key store-lost write-skew
+region-kv: split store-lost driver-gone write-skew
 device-coordinator: leader-crash policy-on-the-way liar-over-raft liar-over-pbft
 load-balancer: slow-server-in-turn slow-server metastable retry-budget circuit-breaker
 mutual-exclusion: ricart-agrawala token-ring tie-deadlock duplicate-token
 primary-backup: calm async-failover replica-lag two-primaries
 kafka-replication: calm acks-one unclean-election truncate-to-watermark
 chain-replication: calm repair removed-tail gap
-spanner: no-commit-wait calm clock-outside-bound wound-wait
+spanner: calm no-commit-wait clock-outside-bound no-safe-time
 chord: calm fingers join-without-list one-founder
 cache: stale-set stampede leases lost-invalidation
 ";
@@ -47,9 +49,32 @@ pub(crate) fn of(protocol: &str) -> Option<Vec<String>> {
     Some(names.split(' ').map(|name| format!("{protocol}/{name}")).collect())
 }
 
+/// The scenario that follows one: its protocol's next best, and after the last of them the next protocol's first.
+/// Those under "more" follow each other.
+pub(crate) fn after(name: &str) -> Option<Entry> {
+    let all: Vec<Entry> = gallery::entries().collect();
+    let here = all.iter().position(|entry| entry.full_name() == name)?;
+    let protocol = all[here].about.name;
+    let mut best = of(protocol).unwrap_or_default();
+    best.insert(0, all.iter().find(|entry| entry.about.name == protocol)?.full_name());
+    match best.iter().position(|it| it == name).filter(|_| best.len() > 1) {
+        Some(place) if place + 1 < best.len() => all.into_iter().find(|entry| entry.full_name() == best[place + 1]),
+        Some(_) => all.into_iter().skip(here).find(|entry| entry.about.name != protocol),
+        None => all.into_iter().nth(here + 1),
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use netsplit_scenario::catalogue;
+
+    #[test]
+    fn the_next_scenario_is_the_next_in_view() {
+        let after = |name| super::after(name).unwrap().full_name();
+        assert_eq!(after("paxos/intro"), "paxos/calm");
+        assert_eq!(after("raft/minority-partition"), "raft/vote-not-durable");
+        assert_eq!(after("raft/figure-8-rule-off"), "raft-kv/intro");
+    }
 
     #[test]
     fn every_protocol_has_some_and_each_is_a_later_scenario_of_its_own() {

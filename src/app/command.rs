@@ -28,6 +28,7 @@ commands! {
     PlayPause = PLAY_PAUSE, [" "];
     StepBack = STEP_BACK, ["ArrowLeft"];
     StepOn = STEP_ON, ["ArrowRight"];
+    NextMoment = NEXT_MOMENT, ["'"];
     Start = TO_START, ["Home"];
     End = TO_END, ["End"];
     Slower = SLOWER, ["-"];

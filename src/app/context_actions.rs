@@ -1,6 +1,7 @@
 //! The actions available on a node, message or link. The context menu, the inspector and the command palette show the
 //! same list.
 
+use super::best_scenarios;
 use super::command::Command;
 use super::describe;
 use super::icons::Icon;
@@ -359,7 +360,7 @@ fn command(command: Command, icon: Icon, language: Language) -> ContextAction {
 
 fn next_scenario(lab: &Lab, language: Language) -> Option<ContextAction> {
     let here = &lab.session().scenario().name;
-    let next = gallery::entries().skip_while(|entry| entry.full_name() != *here).nth(1)?;
+    let next = best_scenarios::after(here)?;
     let label = language.pick(word::next_scenario(describe::title(&next.scenario().ok()?, language)));
     Some(ContextAction { label, icon: Icon::StepOn, act: Act::Open(next.full_name()) })
 }

@@ -9,6 +9,7 @@ use netsplit_scenario::program::internal::WAKE_TIMER;
 use netsplit_scenario::{Scenario, form};
 use netsplit_sim::trace::{EventRow, What};
 use netsplit_sim::{EventId, InterventionKind, Manner, MsgName, NodeId, Span, Time};
+use netsplit_study::internal::{Milestone, MilestoneKind};
 use netsplit_study::lesson::internal::Direction;
 use netsplit_study::picture;
 use netsplit_study::why::{Passage, fault_in_words};
@@ -28,11 +29,17 @@ const FAR: u32 = 4000;
 /// It follows the cursor as the picture does, whatever is selected. A headline passes over routine events.
 pub(crate) fn narration(lab: &Lab, is_headline: bool, language: Language) -> Option<String> {
     let shown = lab.cursor().latest()?;
-    // A picture that hides nothing shows this event, however little happens in it.
-    if !is_headline && !lab.moving() && *lab.direction() == Direction::default() {
-        return Some(tell(lab, shown, language).map_or_else(|| event(lab, shown, language), |(_, said)| said));
+    // Whatever happened last is beside the point that the run shows here.
+    let is_outcome = |it: &Milestone| it.kind == MilestoneKind::Outcome && it.at == lab.cursor();
+    if is_headline && lab.milestones().iter().any(is_outcome) {
+        return Some(title(lab.session().scenario(), language).to_owned());
     }
     let trace = lab.session().trace();
+    // Whoever steps through a picture that hides nothing is told each event, however little happens in it.
+    let is_stepping = !lab.moving() && trace.event(shown)?.at == lab.cursor().time;
+    if !is_headline && is_stepping && *lab.direction() == Direction::default() {
+        return Some(tell(lab, shown, language).map_or_else(|| event(lab, shown, language), |(_, said)| said));
+    }
     let now = trace.event(shown)?.at.max(lab.cursor().time);
     let pace = lab.pace().unwrap_or(Span::secs(1));
     let since = now.0.saturating_sub(pace.scale(TOLD_FOR, 1000).0);
@@ -51,11 +58,13 @@ pub(crate) fn narration(lab: &Lab, is_headline: bool, language: Language) -> Opt
             best = tell(lab, id, language).or(best);
         }
     }
-    // If no rule has spoken yet, what happened is still to be said.
-    Some(
-        best.or_else(|| tell(lab, shown, language).filter(|_| is_headline))
-            .map_or_else(|| event(lab, shown, language), |(_, said)| said),
-    )
+    let said = best.or_else(|| tell(lab, shown, language)).map(|(_, said)| said);
+    // People's own code has no sentences, so its events are all that can be told.
+    let has_sentences = lab.about().lines.iter().any(|line| !line.say.en.is_empty());
+    Some(said.unwrap_or_else(|| match has_sentences {
+        true => title(lab.session().scenario(), language).to_owned(),
+        false => event(lab, shown, language),
+    }))
 }
 
 fn weight(lab: &Lab, id: EventId, row: &EventRow) -> Option<u8> {

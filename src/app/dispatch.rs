@@ -40,6 +40,12 @@ impl Command {
             | Command::End
             | Command::Slower
             | Command::Faster => self.run_transport(app),
+            Command::NextMoment => {
+                let next = Some(app.state())
+                    .filter(|it| it.offers_milestones())
+                    .and_then(|it| Some(it.lab.next_milestone()?.at));
+                next.into_iter().for_each(|at| run::go_to_milestone(app, at));
+            }
             Command::ByHand => by_hand::switch(app),
             Command::DeliverRound => by_hand::deliver_all(app, None),
             Command::Sandbox => sandbox::open(app),
@@ -123,12 +129,12 @@ impl Command {
             Command::Nodes => arrange(app, |ui| ui.show(Detail::Nodes)),
             Command::Events => arrange(app, |ui| ui.show(Detail::Events)),
             Command::Clients => arrange(app, |ui| ui.show(Detail::Clients)),
-            Command::FoldLeft => arrange(app, Ui::fold_left),
+            Command::FoldLeft => arrange(app, |ui| ui.left_open ^= true),
             Command::FoldRight => {
                 app.change(State::fold_inspector);
                 link::save(app);
             }
-            Command::FoldMeasures => arrange(app, Ui::fold_measures),
+            Command::FoldMeasures => arrange(app, |ui| ui.measures_open ^= true),
             Command::NextPicture => {
                 app.change(|state| state.lab.next_picture());
                 link::save(app);
@@ -137,7 +143,7 @@ impl Command {
                 app.change(|state| state.lab.choose_picture(PictureKind::Cards));
                 arrange(app, |ui| ui.middle = Middle::Cluster);
             }
-            Command::FillCluster => arrange(app, Ui::fold_diagram),
+            Command::FillCluster => arrange(app, |ui| ui.fill(Middle::Cluster)),
             Command::FillSpaceTime => arrange(app, |ui| ui.fill(Middle::SpaceTime)),
             Command::Operations => arrange(app, |ui| ui.turn_diagram(Diagram::Operations)),
             Command::Replicas if !has_replicas(app.state().lab.session()) => app.remark(word::NO_REPLICAS),
@@ -251,7 +257,7 @@ impl Command {
 
 /// Folds or fills panels. How they are is part of the address: whoever reloads at once finds them as they were left.
 fn arrange(app: &App, how: impl FnOnce(&mut Ui)) {
-    app.change(|state| how(&mut state.ui));
+    app.change_ui(|ui| ui.arrange(how));
     link::save(app);
 }
 

@@ -70,6 +70,7 @@ impl Frames {
         let moved = moved || state.lab.breakpoints.underway().is_some();
         let pursued = state.lab.pursue(|| browser::now() - begun > BUDGET);
         state.tell_break(begun);
+        let has_milestones = state.offers_milestones() && state.lab.find_milestones(|| browser::now() - begun > BUDGET);
         let State { lab, consistency, verdict, why_state, hunt, editor, .. } = &mut *state;
         let hunted = hunt.listen(begun) | has_exercise_news;
         let due_script = editor.is_due(begun);
@@ -80,7 +81,7 @@ impl Frames {
         }
         let has_history_news = consistency.frame(lab, begun);
         let judged = has_history_news | verdict.frame(lab, consistency, has_history_news);
-        let news = state.notice_failure(judged) | judged | learned | executed;
+        let news = state.notice_failure(judged) | judged | learned | executed | has_milestones;
         if news || moved {
             stage.stale();
         }

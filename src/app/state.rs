@@ -22,12 +22,13 @@ use super::ui::{Detail, Diagram, Inspector, Middle, Place, Small, Text, Ui};
 use super::verdict_state::VerdictState;
 use super::why::{Why, WhyState};
 use crate::draw::spacetime::Topic;
+use crate::draw::timeline;
 use crate::locale::{Language, word};
 use netsplit_exchange::internal::Sequence;
 use netsplit_protocols::picture::PictureKind;
 use netsplit_scenario::Selection;
 use netsplit_scenario::internal::drawing::is_drawing;
-use netsplit_sim::{EventId, NodeId};
+use netsplit_sim::{EventId, NodeId, Time};
 use netsplit_study::internal::Conclusion;
 use netsplit_study::lesson::Picking;
 use netsplit_study::lesson::internal::Direction;
@@ -285,6 +286,17 @@ impl State {
     pub fn can_switch_by_hand(&self) -> bool {
         self.lesson.is_none() && self.lab.capabilities().can_play_by_hand
     }
+    /// Whether the time line marks the moments that matter. A lesson and the front page lead through the run themselves.
+    pub fn offers_milestones(&self) -> bool {
+        self.lesson.is_none() && !self.ui.welcome && !self.is_drawing() && self.lab.follows_plan()
+    }
+    /// Where the time line ends, and all that shares its axis. It has room for every branch.
+    pub fn timeline_end(&self) -> Time {
+        let session = self.lab.session();
+        let longest = self.lab.branches().all().iter().map(|branch| branch.upto.time).max().unwrap_or_default();
+        let until = self.lesson_end.time().unwrap_or(session.scenario().until);
+        timeline::shown_until(until, longest.max(session.recorded_until()))
+    }
     /// Whether the figure has an inbox for each node.
     pub fn has_inboxes(&self) -> bool {
         self.lab.is_by_hand() && !self.lab.editing && self.story().is_none() && !self.is_drawing()
@@ -320,7 +332,7 @@ impl State {
     pub fn end_lesson(&mut self) {
         if self.lesson.take().is_some() {
             self.lab.breakpoints.wait_no_more();
-            self.ui.restore(false);
+            self.ui.restore();
         }
     }
     /// Keeps the compared branch at the same moment as the current run, and the run under the direction of its lesson.

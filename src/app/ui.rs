@@ -204,6 +204,8 @@ pub(crate) struct Ui {
     pub diagram: Diagram,
     /// The story of a failure, if there is one, takes the place of the diagram.
     pub story_open: bool,
+    /// Beside code, a low window has room for the story or for the figure. The figure has been chosen.
+    pub prefers_figure: bool,
     /// The width that the story has, in pixels.
     pub story_width: i32,
     pub small: Small,
@@ -262,6 +264,7 @@ impl Ui {
             diagram: Diagram::SpaceTime,
             small: Small::SpaceTime,
             story_open: false,
+            prefers_figure: false,
             story_width: 720,
             small_fills: false,
             editor_fills: false,
@@ -279,15 +282,14 @@ impl Ui {
             sifting: false,
             import: Import::default(),
         };
-        ui.restore(false);
+        ui.restore();
         ui
     }
 
-    /// Sets the panels up as the person has left them. Unless they have chosen otherwise, a run that `opens_on_figure`
-    /// has none, and any other has its text and its diagram.
-    pub fn restore(&mut self, opens_on_figure: bool) {
-        self.left_open = was_open("left", !opens_on_figure);
-        self.middle = if was_open("diagram", !opens_on_figure) { Middle::Both } else { Middle::Cluster };
+    /// Sets the panels up as the person has left them. Until they open one, there is only the figure.
+    pub fn restore(&mut self) {
+        self.left_open = was_open("left", false);
+        self.middle = if was_open("diagram", false) { Middle::Both } else { Middle::Cluster };
         self.right_open = was_open("right", true);
         self.right_pinned = was_open("right", false);
         self.measures_open = was_open("measures", false);
@@ -326,25 +328,22 @@ impl Ui {
         }
     }
 
-    /// Folds the left panel, or unfolds it.
-    pub fn fold_left(&mut self) {
-        self.left_open ^= true;
-        remember_panel("left", self.left_open);
-    }
-    /// Folds the diagram below the cluster, or unfolds it.
-    pub fn fold_diagram(&mut self) {
-        self.fill(Middle::Cluster);
-        remember_panel("diagram", self.middle == Middle::Both);
+    /// Opens or folds panels at the person's wish. They stay so in the next run, and at the next visit.
+    pub fn arrange(&mut self, how: impl FnOnce(&mut Ui)) {
+        let panels = |ui: &Ui| {
+            let (diagram, right) = (ui.middle != Middle::Cluster, ui.right_open && ui.right_pinned);
+            [("left", ui.left_open), ("diagram", diagram), ("right", right), ("measures", ui.measures_open)]
+        };
+        let before = panels(self);
+        how(self);
+        for (panel, is_open) in panels(self).into_iter().filter(|it| !before.contains(it)) {
+            remember_panel(panel, is_open);
+        }
     }
     /// Sets the inspector up, also for the next visit.
     pub fn set_inspector(&mut self, to: Inspector) {
         (self.right_open, self.right_pinned) = (to != Inspector::Folded, to == Inspector::Open);
         browser::remember("right", to.name());
-    }
-    /// Folds the measures, or unfolds them.
-    pub fn fold_measures(&mut self) {
-        self.measures_open ^= true;
-        remember_panel("measures", self.measures_open);
     }
     /// What links say of the panels: bit 0 for a folded left one, bit 1 for a folded right one, bits 2 and 3 for what
     /// fills the middle, bit 4 for folded measures, bit 5 for the operations of clients in place of space-time,

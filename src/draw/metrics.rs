@@ -52,7 +52,7 @@ impl Font {
         let words = whole_words(text, end);
         // The beginning of a single word says more than nothing. The beginning of a number would be another number.
         let is_one_word = words.is_empty() && !text[..end].ends_with(|letter: char| letter.is_ascii_digit());
-        cut(if is_one_word { end } else { words.len() })
+        cut(if is_one_word { end } else { words.strip_suffix(" (").unwrap_or(words).len() })
     }
 
     /// A text in at most so many lines of at most `most` pixels. It breaks at spaces and between Chinese characters.
@@ -102,5 +102,6 @@ mod tests {
         assert_eq!(Font::Data.shortened("x=1", 100.0), "x=1");
         assert_eq!(Font::Data.shortened(&"值".repeat(100_000), 50.0), "值值值…");
         assert_eq!(Font::Data.shortened("x=1", 2.0), "");
+        assert_eq!(Font::Data.shortened("k0=19 (c2)", Font::Data.width("k0=19 (…")), "k0=19…");
     }
 }

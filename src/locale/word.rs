@@ -93,6 +93,7 @@ pub(crate) const PAUSE: Words = words("Pause", "暂停");
 pub(crate) const STEP_BACK: Words = words("One event back", "后退一个事件");
 pub(crate) const STEP_ON: Words = words("One event forward", "前进一个事件");
 pub(crate) const TO_START: Words = words("To the start", "到开头");
+pub(crate) const NEXT_MOMENT: Words = words("Next moment", "下一个关键时刻");
 pub(crate) const TO_END: Words = words("To the end of what is recorded", "到记录末尾");
 pub(crate) const SLOWER: Words = words("Slower", "减速");
 pub(crate) const FASTER: Words = words("Faster", "加速");
@@ -649,6 +650,7 @@ pub(crate) const COPY_EMBED: Words = words("Copy the code to embed this run", "�
 pub(crate) const EMBED_COPIED: Words = words("Copied. Paste it into your page.", "已复制。请粘贴到你的网页中。");
 
 // Lessons.
+pub(crate) const LABS: Words = words("Labs", "实验");
 pub(crate) const LESSONS: Words = words("Lessons", "课程");
 pub(crate) const LESSON: Words = words("Lesson", "课程");
 pub(crate) const LOADING: Words = words("Loading…", "正在加载……");

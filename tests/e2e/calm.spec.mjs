@@ -74,6 +74,46 @@ test("a first scenario opens with one sentence and at most 17 controls, and the 
   assert.deepEqual(errors, []);
 });
 
+test("any scenario opens with its figure and its caption, and a panel stays open once it is opened", async () => {
+  const { page, errors } = await open("#raft/minority-partition", { panels: false, reducedMotion: "reduce" });
+  await stands(page, { figureOnly: "" });
+  assert.match(await page.locator(".figure-caption").innerText(), /From 500 ms on, the leader reaches only one follower/);
+  assert.match(await page.locator('[data-action="gallery"]').innerText(), /^Raft\s+Split brain/);
+  await page.locator('[data-action="text"]').click();
+  await page.locator(".figure-caption").waitFor({ state: "detached" });
+  assert.ok((await page.locator(".text-panel").boundingBox()).width >= 360);
+  await page.keyboard.press("1");
+  await page.evaluate(() => (location.hash = "#paxos/duel"));
+  await stands(page, { scenario: "paxos/duel", left: "open", right: "open", middle: "cluster" });
+  await page.locator('[data-action="labs"]').click();
+  await page.locator('[role="tab"][aria-selected="true"]', { hasText: "Labs" }).waitFor();
+  await page.keyboard.press("Escape");
+  await page.getByRole("link", { name: "Netsplit" }).click();
+  await stands(page, { welcome: "" });
+  assert.deepEqual(errors, []);
+});
+
+test("the next moment leads through a scenario's faults to its failure, and an intervention ends that", async () => {
+  const { page, errors } = await open("#raft/minority-partition", { panels: false, reducedMotion: "reduce" });
+  const next = page.locator('[data-action="next-moment"]');
+  for (const [words, millis] of [["n1, n2, c2 cut off", 500], ["leader: n2, n3", 1150], ["the network heals", 1200]]) {
+    await becomes(() => next.getAttribute("aria-description"), words);
+    await next.click();
+    await stands(page, { time: `${millis}000000`, playing: "false" });
+  }
+  // The first label begins at its moment.
+  const line = page.locator("#timeline");
+  await line.click({ position: { x: 28 + ((await line.boundingBox()).width - 16) * (500 / 1700), y: 20 } });
+  await stands(page, { time: "500000000" });
+  await page.locator("[data-try]").first().click();
+  await next.waitFor({ state: "detached" });
+  await page.evaluate(() => (location.hash = "#ping/wrong-asker"));
+  await becomes(() => next.getAttribute("aria-description"), "answered-was-asked is violated");
+  await page.keyboard.press("'");
+  await stands(page, { middle: "story", verdict: "violated" });
+  assert.deepEqual(errors, []);
+});
+
 test("on a phone, a tab opens a panel below the figure, and a button gives the room back", async () => {
   const { page, errors } = await open("#paxos/intro", { viewport: { width: 390, height: 844 }, reducedMotion: "reduce" });
   assert.deepEqual(await violations(page), []);

@@ -57,12 +57,25 @@ export async function started(page) {
   await page.waitForFunction(() => document.querySelector("#app > *") && !document.getElementById("boot"));
 }
 
+/** Runs in the page. What the visitor has chosen since then stays. */
+function openPanels() {
+  try {
+    for (const panel of ["netsplit.left", "netsplit.diagram"]) localStorage.setItem(panel, localStorage.getItem(panel) ?? "open");
+  } catch {
+    // A blank or a foreign frame has no storage.
+  }
+}
+
+/** Whether a fragment names a scenario other than a protocol's first or its sandbox, or a lab. Tests of those use the panels. */
+const wantsPanels = (fragment) => /#(?!lesson\/|theory\/)[a-z-]+\/(?!intro|sandbox|draw)/.test(fragment);
+
 /**
  * Opens `url` in a fresh context and keeps what the page says and asks for. Options are Playwright's own for a context,
  * `block`: a glob of addresses that shall fail to load, `route`: such a glob and what answers, `offline`: the
- * page keeps itself for later, and `framePause`: the milliseconds between two animation frames.
+ * page keeps itself for later, and `framePause`: the milliseconds between two animation frames. With `panels`, the
+ * visitor has opened the text and the diagram at an earlier visit.
  */
-export async function openPage(browser, url, { block, route, offline = false, framePause = 0, ...options } = {}) {
+export async function openPage(browser, url, { block, route, offline = false, framePause = 0, panels = false, ...options } = {}) {
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, ...options });
   context.setDefaultTimeout(PATIENCE_MS);
   if (block) await context.route(block, (asked) => asked.abort());
@@ -70,6 +83,7 @@ export async function openPage(browser, url, { block, route, offline = false, fr
   // Each test loads the page as the server has it, unless it is about the page without a network.
   if (!offline) await context.addInitScript(() => Object.defineProperty(navigator, "serviceWorker", { value: undefined }));
   if (framePause > 0) await context.addInitScript(pauseBetweenFrames, framePause);
+  if (panels) await context.addInitScript(openPanels);
   const page = await context.newPage();
   if (SLOWER > 1) {
     const devtools = await context.newCDPSession(page);
@@ -113,7 +127,7 @@ export function lab() {
   async function open(fragment = "", { waitForStart = true, ...options } = {}) {
     // A browser that has crashed fails one test, and not all that follow.
     if (!browser?.isConnected()) browser = await launch({ shortVisits: true });
-    const opened = await openPage(browser, server.url + fragment, { framePause: FRAME_PAUSE_MS, ...options });
+    const opened = await openPage(browser, server.url + fragment, { framePause: FRAME_PAUSE_MS, panels: wantsPanels(fragment), ...options });
     contexts.push(opened.context);
     if (waitForStart) await started(opened.page);
     return { ...opened, origin: server.origin, url: server.url };

@@ -141,7 +141,7 @@ const PICTURES = {
 
 async function take(browser, url, name) {
   const { file = `pictures/${name}.png`, fragment, steps } = PICTURES[name];
-  const { context, page, errors } = await openPage(browser, url + fragment, { locale: "en", colorScheme: "light" });
+  const { context, page, errors } = await openPage(browser, url + fragment, { locale: "en", colorScheme: "light", panels: fragment.startsWith("#raft/") });
   try {
     await started(page);
     await steps(page);

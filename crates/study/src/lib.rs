@@ -14,6 +14,7 @@ pub mod find;
 mod find_remark;
 pub mod flaws;
 pub mod lesson;
+mod milestones;
 mod misses;
 pub mod moments;
 pub mod performance;
@@ -44,6 +45,7 @@ pub mod internal {
     };
     pub use crate::find_remark::find_remark;
     pub use crate::flaws::kind::FlawKind;
+    pub use crate::milestones::{Milestone, MilestoneKind, milestones};
     pub use crate::misses::{Miss, misses};
     pub use crate::retest::{Answer, Difference, Retest, RetestError, retest};
     pub use crate::sweep::early_timeouts::early_timeouts;

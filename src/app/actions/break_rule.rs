@@ -8,7 +8,6 @@ use crate::app::rule_trial::{Phase, RuleTrial, Source};
 use crate::app::state::State;
 use crate::app::ui::{Detail, Place, Small, Text, was_open};
 use netsplit_explore::internal::{scenario_of_bug, without_bug};
-use netsplit_scenario::internal::{is_intro, is_sandbox};
 use netsplit_scenario::{Prose, Scenario};
 use netsplit_sim::{EventId, Span, Time};
 use netsplit_study::internal::{BugRule, Conclusion, bug_rules};
@@ -43,10 +42,7 @@ pub(crate) fn open(app: &App) {
 
 /// Closes the panel. The run stays.
 pub(crate) fn close(app: &App) {
-    app.change(|State { lab, ui, .. }| {
-        ui.text = None;
-        ui.left_open = was_open("left", !is_intro(lab.session().scenario()) && !is_sandbox(lab.session().scenario()));
-    });
+    app.change_ui(|ui| (ui.text, ui.left_open) = (None, was_open("left", false)));
     // The menu Tools opens it again, on every screen.
     browser::focus("more");
 }

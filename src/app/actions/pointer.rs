@@ -26,6 +26,10 @@ pub(crate) fn press(app: &App, board: Board, event: &PointerEvent) {
     if event.button() != 0 {
         return;
     }
+    let milestone = app.stage().borrow().milestone_at(place(app, board, event));
+    if let (Board::Timeline, Some(at)) = (board, milestone) {
+        return run::go_to_milestone(app, at);
+    }
     if let Some(canvas) = event.target().and_then(|target| target.dyn_into::<Element>().ok()) {
         let _ = canvas.set_pointer_capture(event.pointer_id());
     }

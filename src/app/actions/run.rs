@@ -7,9 +7,7 @@ use crate::app::lab::{Lab, Standing};
 use crate::app::ui::{Detail, Diagram, Place, Text};
 use crate::app::{address, browser, settings};
 use crate::locale::{ErrorMessage, word};
-use netsplit_scenario::internal::drawing::is_drawing;
-use netsplit_scenario::internal::{is_intro, is_sandbox};
-use netsplit_scenario::{Link, Scenario, Selection, Session, Unplayable};
+use netsplit_scenario::{Cursor, Link, Scenario, Selection, Session, Unplayable};
 use netsplit_sim::EventId;
 
 /// Makes another run the current one.
@@ -24,17 +22,13 @@ pub(crate) fn put(app: &App, lab: Lab, playing: bool) {
     app.change_ui(|ui| ui.editor_fills &= lab.capabilities().can_edit_source);
     // Whoever has read one protocol's code does not get the next one's script in place of its story.
     app.change_ui(|ui| ui.text = ui.text.filter(|text| matches!(text, Text::Rules | Text::Page)));
-    let is_plain = |scenario: &Scenario| is_intro(scenario) || is_sandbox(scenario) || is_drawing(scenario);
-    let opens_on_figure = is_plain(lab.session().scenario());
-    let was_on_figure = app.state().ui.welcome || is_plain(app.state().lab.session().scenario());
     replace(app, lab, playing);
     app.change(|state| {
         state.ui.welcome = false;
-        if opens_on_figure || was_on_figure {
-            state.ui.restore(opens_on_figure);
-        }
-        // The code is the subject of such a run.
-        state.ui.left_open |= state.lab.capabilities().can_edit_source;
+        state.ui.restore();
+        // The code or the result of its test is the subject of such a run.
+        let can = state.lab.capabilities();
+        state.ui.left_open |= can.can_edit_source || can.is_maelstrom_test;
     });
     app.stage().borrow_mut().forget();
 }
@@ -100,8 +94,8 @@ pub(crate) fn show_log(app: &App, log: Box<dyn Session>) {
     lab.go_to(u32::MAX);
     put(app, lab, false);
     app.change_ui(|ui| {
-        ui.text = Some(Text::Page);
-        ui.diagram = Diagram::SpaceTime;
+        (ui.text, ui.left_open) = (Some(Text::Page), true);
+        ui.show_diagram(Diagram::SpaceTime);
     });
     app.stage().borrow_mut().show_whole();
     link::push_fragment(app, address::LOG);
@@ -181,6 +175,15 @@ pub(crate) fn unpick_events(app: &App) {
 /// Keeps an event for comparison with others, or no longer.
 pub(crate) fn pin(app: &App, event: Option<EventId>) {
     app.change(|state| state.lab.pinned = event);
+}
+
+/// Shows a moment that matters.
+pub(crate) fn go_to_milestone(app: &App, at: Cursor) {
+    app.change(|state| {
+        state.lab.selection.take_if(|it| matches!(it, Selection::Event(_)));
+        state.lab.go_to_milestone(at);
+    });
+    app.stage().borrow_mut().follow(&app.state());
 }
 
 /// Brings the diagram to the moment of an event.

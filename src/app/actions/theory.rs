@@ -120,6 +120,7 @@ pub(crate) fn command(app: &App, command: Command) -> bool {
         | Command::Language
         | Command::Gallery
         | Command::Lessons
+        | Command::Labs
         | Command::OpenLog
         | Command::Palette
         | Command::Help

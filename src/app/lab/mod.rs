@@ -1,5 +1,6 @@
 //! The current run: its session, the selection, and the playback state.
 
+mod milestones;
 mod moves;
 mod pictures;
 mod playing;
@@ -10,6 +11,7 @@ mod start_time;
 use super::breakpoints::Breakpoints;
 use super::run_code::RunCode;
 use crate::draw::{CutLine, Language, Showing};
+use milestones::Milestones;
 use netsplit_exchange::{Export, ExportFormat};
 use netsplit_protocols::{About, OpForm, Role};
 use netsplit_scenario::branches::Branches;
@@ -76,6 +78,7 @@ pub(crate) struct Lab {
     /// What the space-time diagram is to show of it, and how.
     pub showing: Showing,
     pictures: Pictures,
+    milestones: Milestones,
     /// Nodes gathered for a common fate, such as being cut off.
     pub gathered: Vec<NodeId>,
     /// Whether a plain click gathers nodes.
@@ -154,6 +157,7 @@ impl Lab {
     pub fn around(session: Box<dyn Session>) -> Lab {
         Lab {
             pictures: Pictures::of(&*session),
+            milestones: Milestones::default(),
             session,
             branches: Branches::default(),
             selection: None,

@@ -6,7 +6,6 @@ use crate::app::comparison_state::{name_of, usual_name};
 use crate::app::describe;
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
-use crate::draw::timeline;
 use crate::locale::{Language, word};
 use netsplit_scenario::branches::{Branch, LONGEST_NAME};
 use netsplit_sim::Time;
@@ -24,9 +23,7 @@ pub(crate) fn branches(app: &App) -> Html {
     if all.len() < 2 {
         return Html::default();
     }
-    let longest = all.iter().map(|branch| branch.upto.time).max().unwrap_or_default();
-    let until = state.lesson_end.time().unwrap_or(lab.session().scenario().until);
-    let span = timeline::shown_until(until, longest.max(lab.session().recorded_until()));
+    let span = state.timeline_end();
     let now = lab.session().recorded_until();
     let rows = all.iter().map(|branch| {
         let on = branch.number == lab.branches().current();

@@ -14,7 +14,6 @@ use netsplit_text::{Words, words};
 use yew::prelude::*;
 
 const PUZZLES: Words = words("Puzzles", "谜题");
-const LABS: Words = words("Labs", "实验");
 /// The site's labs are listed like any course.
 const LIST_OF_LABS: &str = "labs/course.toml";
 
@@ -30,7 +29,7 @@ pub(crate) fn Gallery() -> Html {
         Tab { id: Shelf::Scenarios, label: language.of(word::SCENARIOS).into(), panel: "gallery-page" },
         Tab { id: Shelf::Lessons, label: language.of(word::LESSONS).into(), panel: "gallery-page" },
         Tab { id: Shelf::Puzzles, label: language.of(PUZZLES).into(), panel: "gallery-page" },
-        Tab { id: Shelf::Labs, label: language.of(LABS).into(), panel: "gallery-page" },
+        Tab { id: Shelf::Labs, label: language.of(word::LABS).into(), panel: "gallery-page" },
         Tab { id: Shelf::Theory, label: language.of(word::THEORY).into(), panel: "gallery-page" },
         Tab { id: Shelf::File, label: language.of(word::SCENARIO_FILE).into(), panel: "gallery-page" },
     ];

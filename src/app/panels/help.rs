@@ -1,4 +1,4 @@
-//! The help dialog: an introduction, the keys, and the version.
+//! The help dialog: an introduction, the legend, the keys, and the version.
 
 use super::dialog::{Frame, head};
 use super::use_app;
@@ -27,6 +27,7 @@ pub(crate) fn Help() -> Html {
                 <p>{ language.of(word::HELP_WHAT) }</p>
                 <p>{ language.of(word::HELP_HOW) }</p>
                 { plain_pages(language) }
+                { super::legend::legend(language) }
                 <h3>{ language.of(word::KEYS) }</h3>
                 <dl class="key-list">{ for with_keys.collect::<Vec<_>>().iter().map(row) }</dl>
                 <h3>{ language.of(word::POINTER) }</h3>

@@ -69,6 +69,7 @@ pub(crate) fn middle(app: &App) -> Html {
                     if lab.editing {
                         { network(app) }
                     } else {
+                        { caption(app) }
                         { gathered(app, lab, language) }
                         if !state.ui.welcome { { to_try(app, lab, language) } }
                         { super::own_run::line(app) }
@@ -99,6 +100,23 @@ fn narration(app: &App) -> Html {
     }
     let told = describe::narration(lab, state.is_figure_only(), language);
     html! { <p class="narration" data-narration="">{ told.unwrap_or_else(|| language.of(word::NOTHING_YET).to_owned()) }</p> }
+}
+
+/// The scenario's own text, unless a panel has it. It keeps its room when the plan is dropped, so that the figure stays still.
+fn caption(app: &App) -> Html {
+    let state = app.state();
+    let (scenario, ui) = (state.lab.session().scenario(), &state.ui);
+    let text = describe::watch(scenario, ui.language);
+    let is_elsewhere = ui.left_open || state.lesson.is_some() || ui.welcome || ui.embedded || ui.presenting;
+    if text.is_empty() || is_elsewhere || state.is_drawing() || state.has_inboxes() {
+        return Html::default();
+    }
+    let is_outdated = !state.lab.cancelled().is_empty();
+    html! {
+        <p class={classes!("figure-caption", is_outdated.then_some("outdated"))} role="note" tabindex="0">
+            <strong>{ describe::title(scenario, ui.language) }</strong>{ " " }{ text }
+        </p>
+    }
 }
 
 /// The diagram or the table: below the cluster, or in its place.

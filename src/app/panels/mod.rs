@@ -33,6 +33,7 @@ mod hunt_limits;
 mod inboxes;
 mod inspector;
 mod items;
+mod legend;
 mod lesson;
 mod lessons;
 mod lists;

@@ -53,7 +53,7 @@ fn press(app: &App, command: Command) {
         Command::FoldRight if hides_run => app.change_ui(|ui| ui.show(Detail::Nodes)),
         Command::FillCluster if hides_run || has_story => app.change_ui(|ui| {
             ui.uncover_run();
-            ui.bring_diagram();
+            ui.arrange(Ui::bring_diagram);
         }),
         _ => return command.run(app),
     }

@@ -8,7 +8,7 @@ use super::form::Asking;
 use super::items::Items;
 use super::markdown::inline;
 use super::network::linked;
-use super::tree::tree;
+use super::tree::{tree, tree_with_logs};
 use super::why::WhyButton;
 use crate::app::actions::run;
 use crate::app::handle::App;
@@ -219,7 +219,10 @@ impl Look<'_> {
             return section(self.say(word::LOGGED), "", html! { <>{ for logged }</> });
         }
         let asking = |durable| WhyButton::of(self.app, node, durable);
-        let durable = tree(&now.durable, before.map(|it| &it.durable), Some(&asking(true)));
+        // People's own code counts from 0, and so do its lists here.
+        let is_own = self.lab.capabilities().can_edit_source;
+        let card = if is_own { Vec::new() } else { picture::card_of(self.lab.session(), node).rows };
+        let durable = tree_with_logs(&now.durable, before.map(|it| &it.durable), Some(&asking(true)), &card);
         let volatile = match &now.volatile {
             // The rest is what the simulation notes about a program.
             Some(Value::Object(fields)) if self.is_beside_javascript() && fields.contains_key("stopped") => {

@@ -2,7 +2,7 @@
 
 use super::controls::run;
 use super::theory_tools::{main_tools, other_tools};
-use super::top::{brand, setting};
+use super::top::{brand, setting, shelves};
 use super::transport::{keys, speed_slider};
 use super::trouble;
 use crate::app::actions::theory;
@@ -69,13 +69,14 @@ fn top(app: &App, current: &'static Page, language: Language) -> Html {
     };
     html! {
         <header class="top">
-            <h1 class="brand" aria-label="Netsplit">{ brand() }<span>{ "Netsplit" }</span></h1>
+            { brand() }
             <button type="button" class="button title" onclick={run(app, Command::Gallery)} data-action="gallery"
                 title={Command::Gallery.title(language)} aria-haspopup="dialog">
                 <span>{ language.of(word::THEORY) }</span>{ icon(Icon::Down) }
             </button>
             <nav class="theory-pages" aria-label={language.of(word::THEORY)}><ul>{ for PAGES.iter().map(link) }</ul></nav>
             <span class="spacer" />
+            { shelves(app) }
             <button type="button" class="button" onclick={leave} data-action="laboratory">{ language.of(word::LABORATORY) }</button>
             { setting(app) }
         </header>

@@ -26,9 +26,12 @@ pub(crate) fn top_bar(app: &App) -> Html {
         Some(lesson) => (language.either(&lesson.lesson().title).to_owned(), Command::Lessons),
         None => (describe::title(state.lab.session().scenario(), language).to_owned(), Command::Gallery),
     };
+    let can = state.lab.capabilities();
+    let is_built_in = can.can_replay && !can.can_edit_source && !can.needs_runtime;
+    let protocol = Some(language.of(state.lab.about().title)).filter(|name| is_built_in && !title.starts_with(name));
     html! {
         <header class="top">
-            <h1 class="brand" aria-label="Netsplit">{ brand() }<span>{ "Netsplit" }</span></h1>
+            { brand() }
             if state.ui.welcome {
                 { welcome::contents(app) }
                 { super::own_run::sandbox_button(app) }
@@ -36,6 +39,7 @@ pub(crate) fn top_bar(app: &App) -> Html {
             } else {
                 <button type="button" class="button title" onclick={run(app, shelf)} data-action="gallery"
                     title={shelf.title(language)} aria-haspopup="dialog">
+                    if let Some(protocol) = protocol { <span class="title-protocol">{ protocol }</span> }
                     <span>{ title }</span>{ icon(Icon::Down) }
                 </button>
                 if state.lesson.is_none() {
@@ -50,6 +54,7 @@ pub(crate) fn top_bar(app: &App) -> Html {
                     </button>
                 }
                 { panel_switches::switches(app) }
+                { shelves(app) }
                 // On a small screen, it stands beside the tabs while they leave room.
                 if !browser::is_small() || state.small_panel().is_some() { { super::own_run::sandbox_button(app) } }
                 <button type="button" class="button" onclick={run(app, Command::CopyLink)} data-action="copy-link"
@@ -80,8 +85,24 @@ pub(crate) fn setting(app: &App) -> Html {
     }
 }
 
-/// The mark: three nodes, one of them cut off.
-pub(crate) fn brand() -> Html {
+/// The ways to the lessons and to the labs.
+pub(super) fn shelves(app: &App) -> Html {
+    let way = |command: Command, action: &'static str, label: Words| {
+        html! {
+            <button type="button" class="button bare turn" onclick={run(app, command)} data-action={action}
+                title={command.title(app.language())} aria-haspopup="dialog">{ app.say(label) }</button>
+        }
+    };
+    html! { <div class="shelves large-only">{ way(Command::Lessons, "lessons", word::LESSONS) }{ way(Command::Labs, "labs", word::LABS) }</div> }
+}
+
+/// The logo, which leads to the front page.
+pub(super) fn brand() -> Html {
+    html! { <h1 class="brand"><a href="#" aria-label="Netsplit">{ mark() }<span>{ "Netsplit" }</span></a></h1> }
+}
+
+/// Three nodes, one of them cut off.
+fn mark() -> Html {
     html! {
         <svg class="mark" viewBox="0 0 32 32" aria-hidden="true">
             <path class="mark-line" d="M8.5 23.5 14.5 9.5" />

@@ -31,6 +31,7 @@ pub(crate) fn transport(app: &App) -> Html {
         <footer class="transport" aria-label={language.of(word::TRANSPORT)}>
             <div class="controls">
             { buttons(app, lab.playing(), state.ui.presenting) }
+                if state.offers_milestones() { { next_moment(app, lab, language) } }
                 { super::own_run::by_hand_switch(app) }
             if !state.is_figure_only() { { speed(app, lab, language) } }
             { position(app, lab, language) }
@@ -66,6 +67,18 @@ fn buttons(app: &App, playing: bool, has_ends: bool) -> Html {
                 { key(Command::StepOn, Icon::StepOn) }
                 if has_ends { { key(Command::End, Icon::Last) } }
             </div>
+    }
+}
+
+fn next_moment(app: &App, lab: &Lab, language: Language) -> Html {
+    let command = Command::NextMoment;
+    let next = lab.next_milestone().map(|it| language.either(&it.label));
+    html! {
+        <button type="button" class="button next-moment" onclick={run(app, command)} title={command.title(language)}
+            aria-label={language.of(command.word())} aria-description={next.map(str::to_owned)} aria-keyshortcuts={command.aria_keys()}
+            disabled={next.is_none()} data-action="next-moment">
+            { icon(Icon::NextMoment) }<span>{ language.of(command.word()) }</span>
+        </button>
     }
 }
 

@@ -1,6 +1,7 @@
 //! Shows a state as a tree, and highlights what the latest step changed.
 
 use super::why::WhyButton;
+use netsplit_sim::card::{Row, RowKind};
 use netsplit_study::why::TreeStep;
 use serde_json::Value;
 use yew::prelude::*;
@@ -11,16 +12,28 @@ const MOST: usize = 200;
 
 /// A value and, if it is known, what it was before; with somebody to ask why, if it is a state.
 pub(crate) fn tree(now: &Value, before: Option<&Value>, asking: Option<&WhyButton>) -> Html {
+    tree_with_logs(now, before, asking, &[])
+}
+
+/// The same for a node with this card. A list that the card shows as a log has the indexes that it has in the figure.
+pub(crate) fn tree_with_logs(now: &Value, before: Option<&Value>, asking: Option<&WhyButton>, card: &[Row]) -> Html {
     match now {
         Value::Object(fields) if fields.is_empty() => html! { <p class="faint">{ "–" }</p> },
         Value::Object(fields) => {
             let one = |(name, value): (&String, &Value)| {
-                row(name, value, before.map(|it| it.get(name)), part(asking, TreeStep::Key(name.clone())).as_ref())
+                let asking = part(asking, TreeStep::Key(name.clone()));
+                row(name, value, before.map(|it| it.get(name)), asking.as_ref(), first_index(name, value, card))
             };
             html! { <dl class="tree">{ for fields.iter().map(one) }</dl> }
         }
-        other => html! { <dl class="tree">{ row("", other, before.map(Some), asking) }</dl> },
+        other => html! { <dl class="tree">{ row("", other, before.map(Some), asking, None) }</dl> },
     }
+}
+
+/// The index of the first entry of a list, if it is a log.
+fn first_index(name: &str, list: &Value, card: &[Row]) -> Option<usize> {
+    let log = card.iter().find(|row| row.kind == RowKind::Log && row.label.en == name)?;
+    (log.more as usize + log.items.len() + 1).checked_sub(list.as_array()?.len())
 }
 
 /// Of whom to ask why a part is as it is.
@@ -29,7 +42,13 @@ fn part(asking: Option<&WhyButton>, step: TreeStep) -> Option<WhyButton> {
 }
 
 /// A row. `before` is nothing if there is nothing to compare with, and `Some(None)` if the row is new.
-fn row(name: &str, now: &Value, before: Option<Option<&Value>>, asking: Option<&WhyButton>) -> Html {
+fn row(
+    name: &str,
+    now: &Value,
+    before: Option<Option<&Value>>,
+    asking: Option<&WhyButton>,
+    first: Option<usize>,
+) -> Html {
     let changed = before.is_some_and(|before| before != Some(now));
     let class = classes!("tree-row", changed.then_some("changed"));
     if let Some(text) = plain(now) {
@@ -45,7 +64,7 @@ fn row(name: &str, now: &Value, before: Option<Option<&Value>>, asking: Option<&
     html! {
         <div class={classes!(class, "deep")}>
             <dt>{ name }{ for asking.map(WhyButton::button) }</dt>
-            <dd>{ inner(now, before, asking) }</dd>
+            <dd>{ inner(now, before, asking, first) }</dd>
         </div>
     }
 }
@@ -55,9 +74,9 @@ fn ask(asking: &WhyButton) -> Html {
     html! { <dd class="ask-cell">{ asking.button() }</dd> }
 }
 
-fn inner(now: &Value, before: Option<Option<&Value>>, asking: Option<&WhyButton>) -> Html {
+fn inner(now: &Value, before: Option<Option<&Value>>, asking: Option<&WhyButton>, first: Option<usize>) -> Html {
     if let Some((columns, rows)) = columns(now) {
-        return table(&columns, rows, before);
+        return table(&columns, rows, before, first);
     }
     let entries: Vec<(String, TreeStep, &Value, Option<Option<&Value>>)> = match now {
         Value::Object(fields) => {
@@ -68,7 +87,12 @@ fn inner(now: &Value, before: Option<Option<&Value>>, asking: Option<&WhyButton>
         }
         Value::Array(items) => {
             let one = |(at, value)| {
-                (format!("{at}"), TreeStep::Item(at), value, before.map(|it: Option<&Value>| it?.get(at)))
+                (
+                    format!("{}", first.unwrap_or(0) + at),
+                    TreeStep::Item(at),
+                    value,
+                    before.map(|it: Option<&Value>| it?.get(at)),
+                )
             };
             items.iter().enumerate().map(one).collect()
         }
@@ -79,7 +103,7 @@ fn inner(now: &Value, before: Option<Option<&Value>>, asking: Option<&WhyButton>
     let rows = entries
         .into_iter()
         .skip(skipped)
-        .map(|(name, step, value, before)| row(&name, value, before, part(asking, step).as_ref()));
+        .map(|(name, step, value, before)| row(&name, value, before, part(asking, step).as_ref(), None));
     let body = html! { <dl class="tree">{ for rows }</dl> };
     if count > FOLDED {
         html! { <details><summary>{ count }</summary>{ body }</details> }
@@ -102,7 +126,7 @@ fn columns(value: &Value) -> Option<(Vec<&str>, &[Value])> {
     fits.then(|| (first.keys().map(String::as_str).collect(), rows.as_slice()))
 }
 
-fn table(columns: &[&str], rows: &[Value], before: Option<Option<&Value>>) -> Html {
+fn table(columns: &[&str], rows: &[Value], before: Option<Option<&Value>>, first: Option<usize>) -> Html {
     let skipped = rows.len().saturating_sub(MOST);
     let cell = |at: usize, row: &Value, column: &str| {
         let value = row.get(column);
@@ -110,11 +134,11 @@ fn table(columns: &[&str], rows: &[Value], before: Option<Option<&Value>>) -> Ht
         let changed = was.is_some_and(|was| was != value);
         html! { <td class={classes!(changed.then_some("changed"))}>{ for value.and_then(plain) }</td> }
     };
-    let row =
-        |(at, row): (usize, &Value)| html! { <tr>{ for columns.iter().map(|column| cell(at, row, column)) }</tr> };
+    let index = |at: usize| first.map(|first| html! { <td class="faint">{ first + at }</td> });
+    let row = |(at, row): (usize, &Value)| html! { <tr>{ for index(at) }{ for columns.iter().map(|column| cell(at, row, column)) }</tr> };
     let body = html! {
         <table>
-            <thead><tr>{ for columns.iter().map(|column| html! { <th scope="col">{ *column }</th> }) }</tr></thead>
+            <thead><tr>if first.is_some() { <th scope="col">{ "index" }</th> }{ for columns.iter().map(|column| html! { <th scope="col">{ *column }</th> }) }</tr></thead>
             <tbody>{ for rows.iter().enumerate().skip(skipped).map(row) }</tbody>
         </table>
     };
@@ -157,6 +181,14 @@ mod tests {
         assert_eq!(columns(&peers).map(|(names, rows)| (names, rows.len())), Some((vec!["next", "server"], 2)));
         assert!(columns(&json!([{"a": 1}, {"b": 1}])).is_none());
         assert!(columns(&json!([1, 2])).is_none());
+    }
+
+    #[test]
+    fn a_log_has_the_indexes_of_the_figure_also_after_a_snapshot() {
+        let card =
+            [Row::log(netsplit_text::words("log", "日志"), 6, 7, |_| netsplit_sim::card::Item::Vector(Vec::new()))];
+        assert_eq!(first_index("log", &json!(["a", "b"]), &card), Some(6));
+        assert_eq!(first_index("waiting", &json!(["a", "b"]), &card), None);
     }
 
     #[test]

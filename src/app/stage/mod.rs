@@ -16,7 +16,7 @@ use crate::draw::{
 };
 pub(crate) use anchored::{INBOXES, MOVE_RESULT};
 use compared_diagram::ComparedDiagram;
-use netsplit_scenario::{Selection, Session, View};
+use netsplit_scenario::{Cursor, Selection, Session, View};
 use netsplit_sim::{NodeId, Time};
 use netsplit_study::compare::Side;
 use netsplit_study::lesson::Lesson;
@@ -268,7 +268,8 @@ impl Stage {
         let lesson = state.lesson.as_ref().map(|open| (&**open.lesson(), open.file.aids()));
         self.fresh |= self.cluster.follow_lesson(lesson, is_same, state.ui.language);
         self.cluster.pick(state.lesson.as_ref().map(|lesson| lesson.quorums(&state.lab)).unwrap_or_default());
-        (self.timeline.until, self.measures.until) = (state.lesson_end.time(), state.lesson_end.time());
+        (self.timeline.until, self.measures.until) = (Some(state.timeline_end()), Some(state.timeline_end()));
+        self.timeline.mark(if state.offers_milestones() { state.lab.milestones() } else { &[] });
         self.enlarged = state.ui.presenting.then(enlargement);
         self.calm = browser::wants_calm();
         let stale = std::mem::take(&mut self.stale);
@@ -453,6 +454,11 @@ impl Stage {
         }
     }
 
+    /// The milestone whose label is at a place of the time line.
+    pub fn milestone_at(&self, at: (f64, f64)) -> Option<Cursor> {
+        self.timeline.milestone_at(at.0, at.1)
+    }
+
     /// The time at a place along a drawing.
     pub fn time_at(&self, board: Board, x: f64) -> Option<Time> {
         match board {
@@ -471,7 +477,8 @@ impl Stage {
         }
         self.hover = hover;
         self.stale = true;
-        let points = !matches!(hover, None | Some((_, Thing::Moment(_))));
+        let is_label = board == Board::Timeline && self.milestone_at(at).is_some();
+        let points = is_label || !matches!(hover, None | Some((_, Thing::Moment(_))));
         if let Some(surface) = &self.surfaces[board as usize] {
             let _ = surface.canvas().class_list().toggle_with_force("pointing", points);
         }

@@ -18,7 +18,7 @@ use std::collections::BTreeMap;
 /// Without a worker, the page itself explains a run of at most so many events.
 const MOST_WITHOUT_WORKER: u32 = 1_000;
 /// A longer value would cover the picture. In characters.
-const LONGEST_MARK: usize = 20;
+const LONGEST_MARK: usize = 28;
 const CONFLICT: Words = words("conflict", "矛盾");
 const NO_ANSWER: Words = words("no answer", "没有响应");
 
@@ -142,7 +142,7 @@ impl Why {
             if step.is_conflict {
                 let is_disputed = !step.value.is_empty() || step.effects.first().is_some_and(|it| it.is_disputed);
                 let place = step.changes.first().filter(|_| is_disputed).map(|it| it.place()).unwrap_or_default();
-                marks.insert(node, first_short(&[&step.value, &place], language));
+                marks.insert(node, first_short(&[&language.pick(step.label()), &place], language));
             } else if passed.len() < story.steps.len() || !story.conflicts.is_empty() {
                 marks.remove(&node);
             }

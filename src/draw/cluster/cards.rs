@@ -163,7 +163,12 @@ impl NodeData {
         let rows = || answer.into_iter().chain(0..self.rows.len()).filter(|nth| !self.rows[*nth].row.items.is_empty());
         let parts = |nth: &usize| self.rows[*nth].row.items.iter().flat_map(Item::parts);
         let with_data = rows().find(|nth| parts(nth).any(|it| matches!(it, Item::Value(value) if !value.neutral)));
-        with_data.or_else(|| rows().find(|nth| first_value(&self.rows[*nth].row.items).is_none())).or(rows().next())
+        // A write alone would look as if it had been done.
+        let refusal = answer.filter(|nth| parts(nth).any(|it| matches!(it, Item::No(_) | Item::Refusal(_))));
+        refusal
+            .or(with_data)
+            .or_else(|| rows().find(|nth| first_value(&self.rows[*nth].row.items).is_none()))
+            .or(rows().next())
     }
     /// The value that stands for the node where it is only a disc.
     pub fn value(&self) -> Option<&Value> {

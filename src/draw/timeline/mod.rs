@@ -1,12 +1,16 @@
 //! The timeline: the whole run, with marks for interventions and violations.
 
+mod labels;
 mod paint;
 
 use super::geometry::{Point, point};
 use super::scale::Scale;
 use super::{Glance, Thing};
-use netsplit_scenario::Session;
+use labels::Label;
+use netsplit_scenario::{Cursor, Session};
 use netsplit_sim::{EventId, InterventionKind, Time, Trace};
+use netsplit_study::internal::Milestone;
+use std::ops::Range;
 
 /// The drawing of the time line.
 #[derive(Default)]
@@ -17,6 +21,10 @@ pub struct TimelineView {
     columns: Vec<u32>,
     counted: Option<(u32, Scale)>,
     marks: Vec<Mark>,
+    milestones: Vec<Milestone>,
+    /// The latest of them that the cursor has reached.
+    reached: Option<usize>,
+    labels: Vec<Label>,
     cursor: Time,
     recorded: Time,
     /// What the diagram above shows: from when to when.
@@ -52,7 +60,9 @@ const COLUMN: f64 = 3.0;
 const NEAR: f64 = 5.0;
 /// The height of the strip of times under the histogram, in pixels; what the diagram above shows can be dragged there.
 const TIMES: f64 = 17.0;
-/// The least height that has room for it.
+/// Between these heights stand the labels of milestones, in pixels.
+const LABELS: Range<f64> = 10.0..27.0;
+/// The least height that has room for times.
 const ROOMY: f64 = 38.0;
 /// So wide is what the diagram shows at least, in pixels, to be found by a pointer.
 const WINDOW: f64 = 14.0;
@@ -87,13 +97,33 @@ impl TimelineView {
             self.columns = histogram(session.trace(), scale);
         }
         self.marks = marks(session, scale);
+        self.reached = self.milestones.iter().rposition(|it| it.at <= glance.now.cursor());
+        let wanted: Vec<_> =
+            self.milestones.iter().map(|it| (scale.x(it.at.time), glance.lang.either(&it.label))).collect();
+        self.labels = labels::place(&wanted, self.reached, self.size.x);
         false
+    }
+
+    /// Marks the moments that matter.
+    pub(crate) fn mark(&mut self, milestones: &[Milestone]) {
+        if self.milestones != milestones {
+            self.milestones = milestones.to_vec();
+            self.labels.clear();
+        }
+    }
+    /// The milestone whose label is at a place.
+    pub(crate) fn milestone_at(&self, x: f64, y: f64) -> Option<Cursor> {
+        let label = self.labels.iter().find(|it| (it.left..it.left + it.width).contains(&x) && LABELS.contains(&y))?;
+        Some(self.milestones[label.milestone].at)
     }
 
     /// What is at a place: the event of a mark, or a moment.
     pub fn hit(&self, x: f64, y: f64) -> Option<Thing> {
         if x < 0.0 || x > self.size.x || y < 0.0 || y > self.size.y {
             return None;
+        }
+        if let Some(at) = self.milestone_at(x, y) {
+            return Some(Thing::Moment(at.time));
         }
         let near = self.marks.iter().map(|mark| (mark, (mark.x - x).abs())).filter(|(_, away)| *away <= NEAR);
         let window = self.window_place().filter(|_| y >= self.size.y - TIMES);

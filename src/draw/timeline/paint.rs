@@ -1,6 +1,7 @@
 //! Paints the timeline.
 
-use super::{COLUMN, Mark, ROOMY, Sort, TIMES, TimelineView};
+use super::labels::PADDING;
+use super::{COLUMN, LABELS, Mark, ROOMY, Sort, TIMES, TimelineView};
 use crate::draw::axis::Axis;
 use crate::draw::geometry::point;
 use crate::draw::palette::Ink;
@@ -8,6 +9,7 @@ use crate::draw::scale::Scale;
 use crate::draw::surface::Align;
 use crate::draw::{Glance, Palette, Surface, Thing, signs, wording};
 use netsplit_scenario::internal::Capabilities;
+use netsplit_study::internal::MilestoneKind;
 
 /// The height kept free above it for marks, in pixels.
 const HEAD: f64 = 11.0;
@@ -25,8 +27,9 @@ impl TimelineView {
         painter.histogram();
         painter.track();
         painter.marks();
-        painter.hovered();
         painter.cursor();
+        painter.milestones();
+        painter.hovered();
     }
 }
 
@@ -137,6 +140,52 @@ impl Painter<'_> {
         context.begin_path();
         of(Sort::Violation).for_each(|mark| signs::diamond(self.surface, point(mark.x, HEAD - 4.0), 5.0));
         self.surface.fill(&self.palette.danger);
+    }
+
+    /// A dot on the line for each, and its label above. The one that was reached last stands out.
+    fn milestones(&self) {
+        let (surface, palette, base) = (self.surface, self.palette, self.base());
+        let ink = |kind: MilestoneKind| match kind {
+            MilestoneKind::Fault => &palette.warn,
+            MilestoneKind::Failure => &palette.danger,
+            MilestoneKind::Repair | MilestoneKind::Outcome => &palette.accent,
+        };
+        for milestone in &self.view.milestones {
+            surface.disc(self.scale.x(milestone.at.time), base, 3.0);
+            surface.fill(&palette.surface);
+            surface.stroke(ink(milestone.kind), 1.5);
+        }
+        for label in &self.view.labels {
+            let milestone = &self.view.milestones[label.milestone];
+            let (x, is_current) = (self.scale.x(milestone.at.time), self.view.reached == Some(label.milestone));
+            surface.context().begin_path();
+            surface.add_line(
+                x,
+                base - 3.0,
+                x.clamp(label.left + PADDING, label.left + label.width - PADDING),
+                LABELS.end,
+            );
+            surface.stroke(ink(milestone.kind), 1.0);
+            surface.rounded(label.left, LABELS.start, label.width, LABELS.end - LABELS.start, 4.0);
+            surface.fill(&palette.surface);
+            surface.stroke(
+                if is_current { ink(milestone.kind) } else { &palette.line },
+                if is_current { 1.5 } else { 1.0 },
+            );
+            let (font, text) = if is_current {
+                (&palette.fonts.small_strong, &palette.text)
+            } else {
+                (&palette.fonts.small, &palette.muted)
+            };
+            surface.text(
+                &label.text,
+                label.left + label.width / 2.0,
+                LABELS.start.midpoint(LABELS.end),
+                font,
+                text,
+                Align::Middle,
+            );
+        }
     }
 
     fn hovered(&self) {

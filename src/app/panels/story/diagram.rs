@@ -19,19 +19,25 @@ pub(super) fn Diagram() -> Html {
     let state = app.state();
     let events = state.story().map(|why| why.events()).unwrap_or_default();
     let current = state.marked_event().filter(|event| events.contains(event));
-    // The story opens at its beginning, although the run stands at its end. Only a step that the reader chose is told in full.
+    // The story opens with its decisive step in view, although the run stands at its end.
+    // Only a step that the reader chose is told in full.
     // Beside code, it opens at the step whose lines are marked.
     let is_selected = state.lab.selection == current.map(Selection::Event);
     let is_chosen = is_selected || current != events.last().copied() || state.is_workbench();
     let chosen = if is_chosen { current } else { None };
-    use_effect_with((chosen, state.ui.story_width), |(chosen, _)| {
-        if let Some(event) = chosen {
+    let steps = state.story().and_then(|why| why.story()).map_or(&[][..], |story| &story.steps);
+    let decisive = steps
+        .iter()
+        .find(|step| step.is_decisive)
+        .or(steps.iter().find(|step| step.is_conflict))
+        .map(|step| step.event);
+    use_effect_with((chosen.or(decisive), state.ui.story_width), |(shown, _)| {
+        if let Some(event) = shown {
             reveal(*event);
         }
     });
     let Some(sequence) = state.sequence() else { return Html::default() };
     let width = state.ui.story_width;
-    let steps = &sequence.story.steps;
     let SequenceDrawing { heads, bands, shapes, folds, height } =
         sequence.draw(width.into(), &|index| chosen == Some(steps[index].event));
     let folds = folds.into_iter().map(|(fold, y)| {

@@ -18,6 +18,7 @@ use netsplit_exchange::internal::Sequence;
 use netsplit_study::internal::bug_rules;
 use netsplit_study::why::DEADLOCK;
 use netsplit_text::{Words, words};
+use std::collections::BTreeSet;
 use yew::prelude::*;
 
 pub(super) const STORY: Words = words("Story", "经过");
@@ -29,7 +30,11 @@ const SWITCH_ON: Words = words("Switch the rule on", "开启这条规则");
 const COMPARE: Words = words("Compare with the run that holds", "与不出错的运行对比");
 const WHOLE_RUN: Words = words("Show the whole run", "显示完整的运行");
 const SAVE_SVG: Words = words("Save as SVG", "保存为 SVG");
+const FIGURE: Words = words("Figure", "图示");
 const COPY_MERMAID: Words = words("Copy as Mermaid", "复制为 Mermaid");
+
+/// A story with so many nodes leaves the figure more of the width.
+const FEW_LANES: usize = 3;
 
 /// It takes the place of the space-time diagram and of the callout.
 pub(super) fn story(app: &App) -> Html {
@@ -45,9 +50,11 @@ pub(super) fn story(app: &App) -> Html {
     };
     let cause = sequence.map(|it| it.say(&it.story.cause)).filter(|cause| !cause.is_empty());
     let (sign, play) = if why.autoplay.is_some() { (Icon::Pause, STOP) } else { (Icon::Play, PLAY) };
+    let nodes: BTreeSet<_> = why.story().iter().flat_map(|it| &it.steps).filter_map(|step| step.node).collect();
+    let lanes = if why.story().is_some() && nodes.len() <= FEW_LANES { "few" } else { "many" };
     html! {
         <section class="failure-story" id={story::PANEL} tabindex="-1" aria-label={language.of(STORY)}
-            data-why="violation" data-busy={why.works().to_string()}>
+            data-why="violation" data-lanes={lanes} data-prefers-figure={state.ui.prefers_figure.then_some("")} data-busy={why.works().to_string()}>
             <div class="story-banner" data-alarm={name}>
                 <div class="story-said" role="alert">
                     <h2>{ title }</h2>
@@ -58,6 +65,10 @@ pub(super) fn story(app: &App) -> Html {
                 <div class="story-actions">
                     if why.events().len() > 1 { { button(Some(sign), language.of(play), act(app, story::play)) } }
                     { for switch_on(app, &state, why) }
+                    if state.is_workbench() {
+                        <button type="button" class="button" data-action="figure" aria-pressed={state.ui.prefers_figure.to_string()}
+                            onclick={act(app, |app| app.change_ui(|ui| ui.prefers_figure ^= true))}>{ language.of(FIGURE) }</button>
+                    }
                 </div>
                 { icon_button(Icon::Close, language.of(CLOSE), act(app, story::close)) }
             </div>
