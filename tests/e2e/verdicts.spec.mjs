@@ -16,12 +16,12 @@ async function playOut(page) {
 
 const level = (page, name, holds) => page.locator(`[data-level="${name}"][data-holds="${holds}"]`);
 
-test("a causal store is shown to be causal, as promised, and not sequential, with the answers that contradict each other", async () => {
+test("a causal store is shown to be causal and not sequential, with the answers that contradict each other", async () => {
   const { page, errors } = await open("#causal-kv/not-sequential");
   await playOut(page);
   await page.keyboard.press("3");
   await level(page, "causal", "ok").waitFor();
-  await becomes(() => level(page, "causal", "ok").innerText(), /promised/);
+  await becomes(() => page.locator("[data-also-promised]").innerText(), /causal convergence/);
   const sequential = level(page, "sequential", "bad");
   await sequential.click();
   const shown = page.locator('[data-shown="sequential"]');

@@ -4,6 +4,7 @@
 
 mod accesses;
 mod budget;
+mod convergence;
 mod graph;
 mod judge;
 mod sources;
@@ -28,11 +29,19 @@ pub fn judge(history: &[StoreOperation], budget: Budget) -> Verdict {
     judge_by(history, &refute, budget)
 }
 
+/// The name of causal convergence, as the command takes it. [`Level`](crate::verdict::Level) is released, and has no variant for it.
+pub const CONVERGENCE: &str = "causal-convergence";
+
+/// Whether one order of all writes explains every read, given the writes that are among its causes. Neither this model nor
+/// that of [`judge`] implies the other.
+pub fn judge_convergence(history: &[StoreOperation], budget: Budget) -> Verdict {
+    judge_by(history, &convergence::refute, budget)
+}
+
 fn refute(accesses: &Accesses, sources: &Sources, meter: &mut Meter) -> Result<Option<Failure>, Unknown> {
     let mut cause = cause(accesses, sources);
-    if let Some(cycle) = cause.close(meter)? {
-        let grounds = cause.grounds(&cycle, meter)?;
-        return Ok(Some(Failure { cycle, grounds }));
+    if let Some(failure) = Failure::of_cycle(&mut cause, meter)? {
+        return Ok(Some(failure));
     }
     let views = Views::new(accesses);
     for asked in &accesses.clients {

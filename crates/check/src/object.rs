@@ -2,6 +2,7 @@
 
 use crate::KeyedOperation;
 use crate::anomaly::{Anomaly, Named};
+use crate::causal;
 use crate::collections::{self, search};
 use crate::formats::{self, Call, Mistake};
 use crate::initial::{begin_with, without_initial};
@@ -213,13 +214,47 @@ impl Object {
                 Ok(named(&report, isolation))
             }
             (_, Standard::Consistency(level)) if calls.iter().any(|call| call.failed) => {
-                let places: Vec<usize> = (0..calls.len()).filter(|place| !calls[*place].failed).collect();
-                let happened: Vec<Call> = places.iter().map(|place| calls[*place].clone()).collect();
+                let (places, happened) = without_failed(calls);
                 let (verdict, anomaly) = self.judge_consistency(initial, level, &happened, budget, explain)?;
                 Ok((verdict.in_places(&places), anomaly))
             }
             (_, Standard::Consistency(level)) => self.judge_consistency(initial, level, calls, budget, explain),
         }
+    }
+
+    /// Judges a register or a store. It takes the histories that causal consistency takes.
+    pub(crate) fn judge_causal_convergence(
+        self,
+        initial: Option<&str>,
+        calls: &[Call],
+        budget: Budget,
+    ) -> Result<Verdict, Unfit> {
+        let (places, happened) = without_failed(calls);
+        let (_, history) = self.as_store(initial, Level::Causal, &happened)?;
+        Ok(causal::judge_convergence(&history, budget).in_places(&places))
+    }
+
+    /// What each key is at first, and the operations on keys, if a level can judge them.
+    fn as_store(
+        self,
+        initial: Option<&str>,
+        level: Level,
+        calls: &[Call],
+    ) -> Result<(kv::Key, Vec<KeyedOperation<kv::Key>>), Unfit> {
+        let (mut key, mut history) = formats::stores(calls, self == Object::Register)?;
+        let appends = |operation: &KeyedOperation<kv::Key>| matches!(operation.input.1, kv::Input::Append(_));
+        let grows = history.iter().any(appends);
+        if level.order().is_none() && grows {
+            return Err(Unfit::Append(level));
+        }
+        if let Some(initial) = initial {
+            if grows {
+                return Err(Unfit::Initial(self));
+            }
+            without_initial(initial, &mut history);
+            key = kv::Key::default();
+        }
+        Ok((key, history))
     }
 
     fn judge_consistency(
@@ -233,19 +268,7 @@ impl Object {
         let order = level.order().unwrap_or(Order::RealTime);
         let verdict = match self {
             Object::Register | Object::Kv => {
-                let (mut key, mut history) = formats::stores(calls, self == Object::Register)?;
-                let appends = |operation: &KeyedOperation<kv::Key>| matches!(operation.input.1, kv::Input::Append(_));
-                let grows = history.iter().any(appends);
-                if level.order().is_none() && grows {
-                    return Err(Unfit::Append(level));
-                }
-                if let Some(initial) = initial {
-                    if grows {
-                        return Err(Unfit::Initial(self));
-                    }
-                    without_initial(initial, &mut history);
-                    key = kv::Key::default();
-                }
+                let (key, history) = self.as_store(initial, level, calls)?;
                 match level {
                     Level::Linearizable => search(&key, order, &history, budget, explain),
                     Level::Sequential => sequential::judge(&key, &history, budget, explain),
@@ -262,6 +285,11 @@ impl Object {
         };
         Ok((verdict, None))
     }
+}
+
+/// The calls that may have happened, and their places.
+fn without_failed(calls: &[Call]) -> (Vec<usize>, Vec<Call>) {
+    calls.iter().cloned().enumerate().filter(|(_, call)| !call.failed).unzip()
 }
 
 /// The verdict on transactions, with the anomaly that its evidence shows.

@@ -28,6 +28,18 @@ fn first(mut hunt: Hunter, turns: u32) -> Catch {
 }
 
 #[test]
+fn no_right_protocol_is_caught_with_any_of_several_seeds() {
+    let mut caught = Vec::new();
+    for about in catalogue::protocols().iter().filter(|about| !about.bugs.is_empty()) {
+        for seed in 1..=3 {
+            let mut hunt = Hunter::new(Scenario { seed, ..calm(about.name) }, None, 0, 1).expect("it can be played");
+            caught.extend(catches(&mut hunt, 200_000).next().map(|it| (about.name, seed, it.flaw)));
+        }
+    }
+    assert_eq!(caught, []);
+}
+
+#[test]
 fn a_catch_is_a_link_to_a_small_run_that_violates_the_same_invariant() {
     for (protocol, bug, invariant) in
         [("raft", "no-conflict-truncation", "state-machine-safety"), ("abd", "minority-quorum", "atomic")]

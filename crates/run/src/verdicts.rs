@@ -5,11 +5,11 @@
 
 use crate::clients::Assignment;
 use crate::now::OpNow;
-use netsplit_check::causal::StoreOperation;
+use netsplit_check::causal::{StoreOperation, judge_convergence};
 use netsplit_check::internal::judge_with_abandoned;
 use netsplit_check::kv::{Input, Key, Output};
 use netsplit_check::register::{Found, Held};
-use netsplit_check::verdict::{Budget, Level, Verdict};
+use netsplit_check::verdict::{Budget, Level, Refutation, Verdict};
 use netsplit_check::{Model, Operation, store};
 use netsplit_protocols::About;
 use netsplit_protocols::script::internal::Value;
@@ -38,9 +38,22 @@ impl Judged {
     /// Where it does not hold: the event at which the last of the answers came that cannot all be right.
     pub fn moment(&self, history: &[OpNow]) -> Option<EventId> {
         let Verdict::Fails(refutation) = &self.verdict else { return None };
-        let answered = |place: &usize| history.get(*place)?.answer.as_ref().map(|(event, ..)| *event);
-        refutation.culprits().iter().chain(&refutation.stuck).filter_map(answered).max()
+        last_wrong_answer(refutation, history)
     }
+}
+
+/// The event at which the last of the answers came that cannot all be right.
+#[doc(hidden)]
+pub fn last_wrong_answer(refutation: &Refutation, history: &[OpNow]) -> Option<EventId> {
+    let answered = |place: &usize| history.get(*place)?.answer.as_ref().map(|(event, ..)| *event);
+    refutation.culprits().iter().chain(&refutation.stuck).filter_map(answered).max()
+}
+
+/// Whether a history has causal convergence.
+#[doc(hidden)]
+pub fn judge_causal_convergence(about: &About, history: &[OpNow], budget: Budget) -> Verdict {
+    let (places, asked) = asked(about, history);
+    judge_convergence(&asked, budget).in_places(&places)
 }
 
 /// Judges a history by all models, the strongest first, each within the budget; `say` hears each verdict when it is found.

@@ -92,6 +92,7 @@ impl Conclusion {
         let promise = flaws::binding_promise(session);
         let judged = promise.and_then(|level| judge_by(session.about(), &session.history(), level, budget));
         let mut flaws = Vec::from_iter(judged.and_then(|judged| flaws::broken_promise(session, &judged)));
+        flaws.extend(flaws::broken_causal_convergence(session, budget));
         flaws.extend(flaws::broken_isolation(session, budget));
         flaws.retain(|(_, flaw)| flaw.is_refutation());
         (!flaws.is_empty()).then(|| Conclusion::new(session, flaws))
@@ -153,6 +154,7 @@ impl Conclusion {
         match self.failures().next()? {
             FlawKind::Invariant(name) => Some(name),
             FlawKind::Consistency(level) => Some(level.name()),
+            FlawKind::CausalConvergence => Some(netsplit_check::causal::CONVERGENCE),
             FlawKind::Isolation => Some(PROMISED.name()),
             FlawKind::ScriptIsolation(isolation) => Some(isolation.name()),
             FlawKind::Deadlock => Some(why::DEADLOCK),

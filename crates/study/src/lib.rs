@@ -64,6 +64,7 @@ pub mod internal {
     pub use crate::why::story::{Arrow, Conflict, StepEffect, Story, StoryStep};
     pub use crate::why::value::{Printer, at as part_at, path_text};
     pub use crate::why::writes::{last_change, variables_after};
+    pub use netsplit_check::causal::CONVERGENCE as CAUSAL_CONVERGENCE;
 
     /// The invariant of a recording of real processes that stands for its test.
     pub const TEST_PASSES: &str = crate::flaws::TEST_PASSES;

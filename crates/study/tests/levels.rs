@@ -70,8 +70,20 @@ fn fails(base: &Scenario, levels: &[Level]) {
 }
 
 #[test]
+fn a_gallery_without_its_photo_breaks_the_causal_convergence_that_is_promised() {
+    use netsplit_study::why::Failure;
+    let mut session = open(gallery::find("causal-kv/no-dependency-check").unwrap()).unwrap();
+    while session.advance(session.scenario().until, u32::MAX) == netsplit_run::Progress::Violated {}
+    let flaws = netsplit_study::flaws::flaws(&*session);
+    assert!(flaws.iter().any(|(_, flaw)| flaw.subject() == "causal-convergence"), "{flaws:?}");
+    assert!(Failure::all(&*session).iter().any(|failure| failure.name == "causal-convergence"));
+}
+
+#[test]
 fn causal_kv_keeps_causes_and_no_one_order() {
-    never_fails(&sweep(&of("causal-kv")), Level::Causal);
+    for seed in 0..SEEDS {
+        assert_eq!(netsplit_study::flaws::flaws(&*play(&of("causal-kv"), seed)), [], "seed {seed}");
+    }
     fails(&of("causal-kv"), &[Level::Linearizable, Level::Sequential]);
     // As in the scenario that is made for it.
     let crosswise = gallery::find("causal-kv/not-sequential").unwrap();

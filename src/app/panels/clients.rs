@@ -19,12 +19,18 @@ use netsplit_scenario::OpNow;
 use netsplit_scenario::internal::model_title;
 use netsplit_scenario::verdicts::Judged;
 use netsplit_sim::Time;
+use netsplit_study::flaws::promises_causal_convergence;
 use netsplit_study::picture;
 use netsplit_study::why::{contradiction_in_words, edge_in_words};
 use yew::prelude::*;
 
 /// So many of the operations are listed that together fail: few, unless nobody had time to find out which ones matter.
 const MOST_CULPRITS: usize = 12;
+
+const ALSO_PROMISED: Words = netsplit_text::words(
+    "This store also promises causal convergence: one order of all writes explains each read, given its causes. The verdict at the top checks that.",
+    "这个存储还承诺因果收敛：给定每次读取的原因，所有写入的同一个顺序能解释每次读取。顶部的结论会检查这一点。",
+);
 
 /// The client operations and their answers.
 pub(crate) fn clients(app: &App) -> Html {
@@ -62,6 +68,7 @@ fn judgement(app: &App, lab: &Lab, consistency: &ConsistencyState, language: Lan
                 <div class="guarantees">{ for guarantees }</div>
                 { one(Level::Convergent) }
             </div>
+            if promises_causal_convergence(lab.session()) { <p class="meaning" data-also-promised="">{ language.of(ALSO_PROMISED) }</p> }
             <div class="shown" data-shown={chosen.level.name()}>
                 <p class="meaning">{ language.of(meaning(chosen.level)) }</p>
                 { witness(app, lab, chosen, &consistency.asked().history, language) }

@@ -20,6 +20,15 @@ pub(crate) struct Failure {
     pub grounds: Vec<usize>,
 }
 
+impl Failure {
+    /// Follows all edges of a graph, and fails if something comes before itself.
+    pub(super) fn of_cycle(graph: &mut Graph, meter: &mut Meter) -> Result<Option<Failure>, Unknown> {
+        let Some(cycle) = graph.close(meter)? else { return Ok(None) };
+        let grounds = graph.grounds(&cycle, meter)?;
+        Ok(Some(Failure { cycle, grounds }))
+    }
+}
+
 /// The writes of each key, as sets.
 pub(crate) fn writes_as_sets(accesses: &Accesses) -> Vec<Vec<u64>> {
     accesses.writes.iter().map(|writes| set_of(writes, accesses.all.len())).collect()
@@ -92,9 +101,8 @@ impl<'a> Views<'a> {
         meter: &mut Meter,
     ) -> Result<Option<Failure>, Unknown> {
         loop {
-            if let Some(cycle) = graph.close(meter)? {
-                let grounds = graph.grounds(&cycle, meter)?;
-                return Ok(Some(Failure { cycle, grounds }));
+            if let Some(failure) = Failure::of_cycle(graph, meter)? {
+                return Ok(Some(failure));
             }
             let mut latest: Vec<Option<usize>> = vec![None; self.writes.len()];
             let mut new = false;
@@ -106,7 +114,7 @@ impl<'a> Views<'a> {
                     Source::Write(source) => graph.is_before(*source, *write),
                 };
                 if let Some(write) = members(&seen).find(overwritten) {
-                    return self.stale(graph, *read, *source, write, meter).map(Some);
+                    return stale(graph, *read, *source, write, meter).map(Some);
                 }
                 let Source::Write(source) = *source else { continue };
                 let mut older = without(&seen, graph.before(source));
@@ -125,26 +133,25 @@ impl<'a> Views<'a> {
             }
         }
     }
+}
 
-    /// A read comes after a write that had overwritten what it read.
-    fn stale(
-        &self,
-        graph: &Graph,
-        read: usize,
-        source: Source,
-        write: usize,
-        meter: &mut Meter,
-    ) -> Result<Failure, Unknown> {
-        let mut cycle = graph.way(write, read);
-        let mut edges = cycle.clone();
-        cycle.push(Edge { from: read, to: write, because: Because::ReadBefore });
-        if let Source::Write(source) = source {
-            edges.extend(graph.way(source, write));
-        }
-        edges.extend(&cycle);
-        let grounds = graph.grounds(&edges, meter)?;
-        Ok(Failure { cycle, grounds })
+/// A read comes after a write that had overwritten what it read.
+pub(super) fn stale(
+    graph: &Graph,
+    read: usize,
+    source: Source,
+    write: usize,
+    meter: &mut Meter,
+) -> Result<Failure, Unknown> {
+    let mut cycle = graph.way(write, read);
+    let mut edges = cycle.clone();
+    cycle.push(Edge { from: read, to: write, because: Because::ReadBefore });
+    if let Source::Write(source) = source {
+        edges.extend(graph.way(source, write));
     }
+    edges.extend(&cycle);
+    let grounds = graph.grounds(&edges, meter)?;
+    Ok(Failure { cycle, grounds })
 }
 
 /// What of a set is not among others.

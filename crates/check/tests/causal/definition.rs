@@ -193,6 +193,35 @@ pub fn holds(level: Level, history: &[StoreOperation]) -> bool {
     })
 }
 
+/// Whether some order of all writes respects causes, and each read returns the last of its key among its own causes.
+pub fn converges(history: &[StoreOperation]) -> bool {
+    fn some_order(writes: &[usize], cause: &Pairs, order: &mut Vec<usize>, right: &dyn Fn(&[usize]) -> bool) -> bool {
+        order.len() == writes.len() && right(order)
+            || writes.iter().any(|next| {
+                if order.contains(next) || writes.iter().any(|other| !order.contains(other) && cause[*other][*next]) {
+                    return false;
+                }
+                order.push(*next);
+                let found = some_order(writes, cause, order, right);
+                order.pop();
+                found
+            })
+    }
+    let size = history.len();
+    let writes: Vec<usize> = (0..size).filter(|at| wrote(history, *at).is_some()).collect();
+    some_choice(history, &mut Vec::new(), &mut |from| {
+        let cause = closed(pairs(size, |a, b| session(history, a, b) || from[b] == Some(Some(a))));
+        let explains = |order: &[usize]| {
+            (0..size).all(|read| {
+                let mut seen =
+                    order.iter().copied().filter(|it| cause[*it][read] && key(history, *it) == key(history, read));
+                from[read].is_none_or(|source| source == seen.next_back())
+            })
+        };
+        (0..size).all(|at| !cause[at][at]) && some_order(&writes, &cause, &mut Vec::new(), &explains)
+    })
+}
+
 /// What comes before what in a view, by inferring as long as something follows.
 pub fn forced(history: &[StoreOperation], from: &ReadFrom, view: &View) -> Pairs {
     let mut order = closed(view.order.clone());

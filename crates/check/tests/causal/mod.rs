@@ -24,6 +24,19 @@ fn judge(level: Level, history: &[StoreOperation]) -> Verdict {
     }
 }
 
+/// The verdict on causal convergence. A refutation must fail by itself.
+fn converges(history: &[StoreOperation]) -> bool {
+    match causal::judge_convergence(history, PLENTY) {
+        Verdict::Holds { .. } => true,
+        Verdict::Fails(Refutation { minimal, .. }) => {
+            let part: Vec<_> = minimal.iter().map(|at| history[*at].clone()).collect();
+            assert!(!definition::converges(&part), "{minimal:?} of {history:?}");
+            false
+        }
+        Verdict::Unknown(unknown) => panic!("{unknown:?} for {history:?}"),
+    }
+}
+
 /// The levels, among these five, that a history fails.
 fn fails(history: &[StoreOperation]) -> Vec<Level> {
     LEVELS.into_iter().filter(|level| check(*level, history).is_some()).collect()
@@ -138,7 +151,9 @@ mod bouajjani {
 
     #[test]
     fn a_each_client_may_see_its_own_write_overwritten_by_the_other() {
-        assert_eq!(fails(&history(&[put(1, "x", "1"), put(2, "x", "2"), get(1, "x", "2"), get(2, "x", "1")])), []);
+        let said = [put(1, "x", "1"), put(2, "x", "2"), get(1, "x", "2"), get(2, "x", "1")];
+        assert_eq!(fails(&history(&said)), []);
+        assert!(!converges(&history(&said)));
     }
 
     #[test]
@@ -153,6 +168,7 @@ mod bouajjani {
             get(2, "x", "2"),
         ];
         assert_eq!(fails(&history(&said)), [Level::Causal]);
+        assert!(converges(&history(&said)));
     }
 
     #[test]
@@ -375,6 +391,7 @@ fn as_defined(history: &[StoreOperation]) -> Result<(), TestCaseError> {
     for level in LEVELS {
         prop_assert_eq!(!failed.contains(&level), holds(level, history), "{:?} of {:?}", level, history);
     }
+    prop_assert_eq!(converges(history), definition::converges(history), "causal convergence of {:?}", history);
     prop_assert!(failed.is_empty() || failed.contains(&Level::Causal), "{:?} and yet causal: {:?}", failed, history);
     if failed.contains(&Level::Causal) {
         prop_assert!(!sequential(history), "sequential and yet not causal: {:?}", history);

@@ -6,6 +6,8 @@ use netsplit_scenario::script;
 use netsplit_scenario::tolerance::Tolerance;
 use netsplit_scenario::{Expectation, Scenario, Unplayable, locals, names, open_to_judge};
 use netsplit_sim::NodeId;
+use netsplit_study::flaws::promises_causal_convergence;
+use netsplit_study::internal::CAUSAL_CONVERGENCE;
 use netsplit_text::internal::SharedSort;
 
 /// What an exploration of a scenario can say, and what it cannot.
@@ -38,6 +40,7 @@ impl Scope {
         });
         let mut models: Vec<_> = session.promise().into_iter().chain(expected).map(|level| level.name()).collect();
         models.extend(script::isolation(scenario).map(|isolation| isolation.name()));
+        models.extend(promises_causal_convergence(&*session).then_some(CAUSAL_CONVERGENCE));
         models.shared_sort();
         models.dedup();
         Ok(Scope { checked, unchecked, models, untolerated: untolerated(&scenario.tolerates(), bounds) })

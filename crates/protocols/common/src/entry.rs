@@ -55,6 +55,9 @@ pub trait Entry: Protocol {
         None
     }
 
+    /// Whether clients may also count on causal convergence (Bouajjani et al. 2017), for which there is no [`Level`].
+    const PROMISES_CAUSAL_CONVERGENCE: bool = false;
+
     /// The current values of [`About::measures`].
     fn measure(_world: &World<Self>, _monitor: &Self::Monitor) -> Vec<u64> {
         Vec::new()

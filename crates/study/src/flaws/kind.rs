@@ -18,6 +18,8 @@ pub enum FlawKind {
     Invariant(&'static str),
     /// Clients saw less than the store promises.
     Consistency(Level),
+    /// Clients saw less than the causal convergence that the store promises.
+    CausalConvergence,
     /// Transactions lacked the isolation that every store with transactions promises.
     Isolation,
     /// Transactions lacked the isolation that a script promises.
@@ -28,6 +30,8 @@ pub enum FlawKind {
     Expectation(Bilingual),
     /// The check of this consistency model was given up.
     UndecidedConsistency(Level),
+    /// The check of causal convergence was given up.
+    UndecidedCausalConvergence,
     /// The check of this isolation was given up.
     UndecidedIsolation(Isolation),
     /// The check of this expectation was given up.
@@ -44,10 +48,14 @@ impl FlawKind {
         use FlawKind::*;
         match self {
             Invariant(_) => "invariant",
-            Consistency(_) | Isolation | ScriptIsolation(_) => "consistency",
+            Consistency(_) | CausalConvergence | Isolation | ScriptIsolation(_) => "consistency",
             Deadlock => "deadlock",
             Expectation(_) => "expectation",
-            UndecidedConsistency(_) | UndecidedIsolation(_) | UndecidedExpectation(_) | NoVerdict(_) => "undecided",
+            UndecidedConsistency(_)
+            | UndecidedCausalConvergence
+            | UndecidedIsolation(_)
+            | UndecidedExpectation(_)
+            | NoVerdict(_) => "undecided",
             Unfinished(..) => "unfinished",
         }
     }
@@ -56,8 +64,10 @@ impl FlawKind {
     pub fn is_refutation(&self) -> bool {
         use FlawKind::*;
         match self {
-            Invariant(_) | Consistency(_) | Isolation | ScriptIsolation(_) | Deadlock | Expectation(_) => true,
+            Invariant(_) | Consistency(_) | CausalConvergence | Isolation | ScriptIsolation(_) | Deadlock
+            | Expectation(_) => true,
             UndecidedConsistency(_)
+            | UndecidedCausalConvergence
             | UndecidedIsolation(_)
             | UndecidedExpectation(_)
             | NoVerdict(_)
@@ -81,6 +91,13 @@ impl Localise for FlawKind {
                     "what clients saw is not {model}, although the store promises it",
                     "客户端看到的结果不满足存储承诺的{model}"
                 )
+            }
+            FlawKind::CausalConvergence => told!(
+                "what clients saw lacks causal convergence, although the store promises it",
+                "客户端看到的结果不满足存储承诺的因果收敛"
+            ),
+            FlawKind::UndecidedCausalConvergence => {
+                undecided(told!("what clients saw has causal convergence", "客户端看到的结果是否满足因果收敛"))
             }
             FlawKind::Isolation => told!(
                 "transactions did not have {}, although the store promises it",
@@ -125,6 +142,12 @@ impl From<FlawKind> for Flaw {
         match kind {
             FlawKind::Invariant(name) => Flaw::Invariant(name),
             FlawKind::Consistency(level) => Flaw::Consistency(level),
+            FlawKind::CausalConvergence => {
+                Flaw::Expectation("what clients saw has causal convergence, as the store promises".to_owned())
+            }
+            FlawKind::UndecidedCausalConvergence => {
+                Flaw::Undecided("what clients saw has causal convergence".to_owned())
+            }
             FlawKind::Isolation => Flaw::Isolation,
             FlawKind::ScriptIsolation(isolation) => {
                 Flaw::Expectation(format!("transactions are {}, as the script promises", isolation.name()))
@@ -149,8 +172,11 @@ impl From<&Flaw> for FlawKind {
             let isolations = Isolation::ALL
                 .into_iter()
                 .flat_map(|it| [FlawKind::ScriptIsolation(it), FlawKind::UndecidedIsolation(it)]);
-            let mut kinds =
-                isolations.chain(Level::ALL.map(FlawKind::UndecidedConsistency)).chain([FlawKind::Deadlock]);
+            let mut kinds = isolations.chain(Level::ALL.map(FlawKind::UndecidedConsistency)).chain([
+                FlawKind::Deadlock,
+                FlawKind::CausalConvergence,
+                FlawKind::UndecidedCausalConvergence,
+            ]);
             kinds.find(|kind| Flaw::from(kind.clone()) == *flaw)
         };
         match flaw {
@@ -176,6 +202,8 @@ mod tests {
             FlawKind::Invariant("one-leader"),
             FlawKind::Invariant(TEST_PASSES),
             FlawKind::Isolation,
+            FlawKind::CausalConvergence,
+            FlawKind::UndecidedCausalConvergence,
             FlawKind::Deadlock,
             FlawKind::Expectation(told!("n1", "n1")),
             FlawKind::UndecidedExpectation(told!("n1", "n1")),

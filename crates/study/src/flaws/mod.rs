@@ -3,7 +3,8 @@
 pub(crate) mod kind;
 
 pub(crate) use kind::FlawKind;
-use netsplit_check::verdict::{Budget, Level};
+use netsplit_check::causal;
+use netsplit_check::verdict::{Budget, Level, Verdict};
 use netsplit_run::JUDGED_WITHIN;
 use netsplit_run::internal::expectation_text;
 use netsplit_run::model::Expectation;
@@ -11,7 +12,7 @@ use netsplit_run::program;
 use netsplit_run::script;
 use netsplit_run::session::{NodeNow, OpNow, Outcome, Recorded, Session};
 use netsplit_run::transactions::{PROMISED, judge_transactions_of};
-use netsplit_run::verdicts::Judged;
+use netsplit_run::verdicts::{Judged, judge_causal_convergence, last_wrong_answer};
 use netsplit_sim::{Condition, EventId, InterventionKind, Ratio, Time};
 use netsplit_text::{Bilingual, Localise, told};
 use serde_json::{Value, json};
@@ -54,6 +55,7 @@ impl Flaw {
             Flaw::Isolation => PROMISED.name().to_owned(),
             Flaw::Expectation(text) | Flaw::Undecided(text) => match FlawKind::from(self) {
                 FlawKind::ScriptIsolation(isolation) => isolation.name().to_owned(),
+                FlawKind::CausalConvergence => causal::CONVERGENCE.to_owned(),
                 FlawKind::Deadlock => ANSWERED.to_owned(),
                 _ => format!("{text:?}"),
             },
@@ -88,6 +90,7 @@ pub(crate) fn kinds(session: &dyn Session, promise: Option<&Judged>) -> Vec<(Eve
         Some(judged) => broken_promise(session, judged),
         None => binding_promise(session).and_then(|level| broken_promise(session, &session.judged(level)?)),
     });
+    flaws.extend(broken_causal_convergence(session, JUDGED_WITHIN));
     flaws.extend(broken_isolation(session, JUDGED_WITHIN));
     flaws.extend(deadlock(session));
     flaws.extend(no_verdict(session));
@@ -142,6 +145,24 @@ pub(crate) fn broken_promise(session: &dyn Session, judged: &Judged) -> Option<(
             Some((judged.moment(&session.history()).unwrap_or(latest(session)), FlawKind::Consistency(promise)))
         }
         None => Some((latest(session), FlawKind::UndecidedConsistency(promise))),
+    }
+}
+
+/// Whether a store promises causal convergence, beside the model of [`Session::promise`].
+#[doc(hidden)]
+pub fn promises_causal_convergence(session: &dyn Session) -> bool {
+    matches!(session.recorded(), Recorded::Run(run) if run.world().promises_causal_convergence())
+}
+
+/// Whether clients saw less than that.
+pub(crate) fn broken_causal_convergence(session: &dyn Session, budget: Budget) -> Option<(EventId, FlawKind)> {
+    let history = promises_causal_convergence(session).then(|| session.history())?;
+    match judge_causal_convergence(session.about(), &history, budget) {
+        Verdict::Holds { .. } => None,
+        Verdict::Fails(refutation) => {
+            Some((last_wrong_answer(&refutation, &history).unwrap_or(latest(session)), FlawKind::CausalConvergence))
+        }
+        Verdict::Unknown(_) => Some((latest(session), FlawKind::UndecidedCausalConvergence)),
     }
 }
 

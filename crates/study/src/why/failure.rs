@@ -7,7 +7,8 @@ use super::goal::{Answers, Asked, Goal, Model};
 use super::record::request::Outcome;
 use super::text::{NODES, Sentence, at_most, capitalised, clauses, listed, name, same};
 use super::value::shortened;
-use crate::flaws::{TEST_PASSES, binding_promise, deadlock};
+use crate::flaws::{TEST_PASSES, binding_promise, deadlock, promises_causal_convergence};
+use netsplit_check::causal;
 use netsplit_check::transactions::Isolation;
 use netsplit_check::verdict::{Contradiction, Level, Verdict};
 use netsplit_protocols::script::internal::{EvidenceKind, NO_MISTAKES, Reads, reads};
@@ -15,6 +16,7 @@ use netsplit_protocols::shared::answers::EVERY_REQUEST;
 use netsplit_run::internal::Capabilities;
 use netsplit_run::program::internal::Panic;
 use netsplit_run::transactions::{PROMISED, judge_transactions};
+use netsplit_run::verdicts::judge_causal_convergence;
 use netsplit_run::{Expectation, JUDGED_WITHIN, OpNow, Progress, Recorded, Session, program, script};
 use netsplit_sim::{Bilingual, EventId, Evidence, InterventionKind, Localise, NodeId, Span, Time, Violation, told};
 use netsplit_text::words::bilingual_list;
@@ -82,6 +84,7 @@ impl Failure {
         let isolation = script::isolation(session.scenario()).unwrap_or(PROMISED);
         violated
             .chain(refuted)
+            .chain(promises_causal_convergence(session).then(|| Failure::of_causal_convergence(session)).flatten())
             .chain(Failure::of_transactions(session, isolation))
             .chain(Failure::deadlock(session))
             .collect()
@@ -98,6 +101,9 @@ impl Failure {
         }
         if let Some(level) = Level::ALL.into_iter().find(|level| level.name() == name) {
             return Failure::of_level(session, level);
+        }
+        if name == causal::CONVERGENCE {
+            return Failure::of_causal_convergence(session);
         }
         match Isolation::ALL.into_iter().find(|isolation| isolation.name() == name) {
             Some(isolation) => Failure::of_transactions(session, isolation),
@@ -127,7 +133,7 @@ impl Failure {
         invariants
             .chain(Level::ALL.map(Level::name))
             .chain(Isolation::ALL.map(Isolation::name))
-            .chain([DEADLOCK])
+            .chain([causal::CONVERGENCE, DEADLOCK])
             .collect()
     }
 
@@ -300,9 +306,17 @@ impl Failure {
     }
 
     fn of_level(session: &dyn Session, level: Level) -> Option<Failure> {
-        let judged = session.judged(level)?;
+        Failure::of_verdict(session, level.name(), Model::Consistency(level), &session.judged(level)?.verdict)
+    }
+
+    fn of_causal_convergence(session: &dyn Session) -> Option<Failure> {
+        let verdict = judge_causal_convergence(session.about(), &session.history(), JUDGED_WITHIN);
+        Failure::of_verdict(session, causal::CONVERGENCE, Model::CausalConvergence, &verdict)
+    }
+
+    fn of_verdict(session: &dyn Session, name: &'static str, model: Model, verdict: &Verdict) -> Option<Failure> {
+        let Verdict::Fails(refutation) = verdict else { return None };
         let history = session.history();
-        let Verdict::Fails(refutation) = &judged.verdict else { return None };
         let mut places = refutation.culprits();
         if places.is_empty() {
             places.extend(refutation.cycle.iter().map(|edge| edge.from).chain(refutation.stuck));
@@ -315,8 +329,8 @@ impl Failure {
             None => told!("These answers cannot all be right.", "这些响应不可能全对。"),
         };
         let edges: Vec<_> = refutation.cycle.iter().filter_map(|edge| edge_in_words(session, edge, &history)).collect();
-        let answers = Answers { about: session.about(), model: Model::Consistency(level), culprits, history };
-        let mut failure = Failure::of_answers(session, level.name(), told, answers);
+        let answers = Answers { about: session.about(), model, culprits, history };
+        let mut failure = Failure::of_answers(session, name, told, answers);
         failure.evidence.extend(edges.into_iter().map(Sentence::plain));
         Some(failure)
     }

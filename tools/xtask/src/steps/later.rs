@@ -77,6 +77,7 @@ pub const LONG: &[&str] = &[
     "go::the_example_passes_kafka",
     "go::the_example_passes_transactions",
     "hunt::a_find_whose_faults_all",
+    "hunt::no_right_protocol",
     "hunt::rare_bugs",
     "levels::causal_kv_keeps_causes",
     "liars::no_protocol_falls",

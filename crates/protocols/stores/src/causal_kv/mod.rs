@@ -218,9 +218,11 @@ impl netsplit_common::Entry for CausalKv {
         cast.seats(Self::ABOUT, &settings, &[Seat::<Self, SiteNode>::new, Seat::<Self, Client>::new])
     }
 
+    // The highest stamp wins, which does not give causal memory, the model of `Level::Causal`.
     fn promise(_config: &Config) -> Option<Level> {
-        Some(Level::Causal)
+        Some(Level::Convergent)
     }
+    const PROMISES_CAUSAL_CONVERGENCE: bool = true;
 
     fn picture(world: &World<Self>, _latest: Option<&LatestRequest<Self>>) -> Option<Picture> {
         picture::picture(world)
