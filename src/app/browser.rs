@@ -174,6 +174,21 @@ pub fn recall(key: &str) -> Option<String> {
     storage()?.get_item(&format!("netsplit.{key}")).ok().flatten()
 }
 
+/// All that is kept, by key.
+pub(crate) fn recall_all() -> std::collections::BTreeMap<String, String> {
+    let Some(storage) = storage() else { return Default::default() };
+    let keys = (0..storage.length().unwrap_or(0)).filter_map(|nth| storage.key(nth).ok()?);
+    keys.filter_map(|key| Some((key.strip_prefix("netsplit.")?.to_owned(), storage.get_item(&key).ok()??))).collect()
+}
+
+/// Asks the browser not to clear the storage by itself. True if it agrees.
+pub(crate) async fn persist() -> bool {
+    // Pages without a secure context have no manager, whatever the types say.
+    let manager = window().navigator().storage();
+    let Some(answer) = manager.is_object().then(|| manager.persist().ok()).flatten() else { return false };
+    wasm_bindgen_futures::JsFuture::from(answer).await.is_ok_and(|it| it.is_truthy())
+}
+
 /// Keeps a preference, if the browser lets us.
 pub fn remember(key: &str, value: &str) {
     store(key, value);

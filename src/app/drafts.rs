@@ -84,6 +84,8 @@ impl Draft {
 pub(crate) struct Drafts {
     /// The lists that the browser has refused to store. They last as long as the page.
     unstored: BTreeMap<String, Vec<Draft>>,
+    /// Whether one was stored during this visit.
+    pub has_stored: bool,
 }
 
 impl Drafts {
@@ -126,9 +128,14 @@ impl Drafts {
         change(&mut all);
         if serde_json::to_string(&all).is_ok_and(|json| browser::store(&format!("drafts.{key}"), &json)) {
             self.unstored.remove(key);
+            self.has_stored = true;
         } else {
             self.unstored.insert(key.to_owned(), all);
         }
+    }
+    /// The entries that the browser has refused, as it would store them.
+    pub fn unstored_entries(&self) -> impl Iterator<Item = (String, String)> {
+        self.unstored.iter().filter_map(|(key, all)| Some((format!("drafts.{key}"), serde_json::to_string(all).ok()?)))
     }
     /// Whether closing the page would lose a draft.
     pub fn are_at_risk(&self) -> bool {

@@ -1,6 +1,6 @@
 //! The frame loop. Each frame advances, draws and measures the run. Some frames also update the panels and the address.
 
-use super::actions::{break_rule, lesson, link, program, retest, script, story};
+use super::actions::{break_rule, lesson, link, program, retest, script, story, work};
 use super::comparison_state::name_of_number;
 use super::handle::App;
 use super::lesson_state::StepEnd;
@@ -23,12 +23,14 @@ pub(crate) struct Frames {
     /// How often panels look again, and whether they did right before this frame.
     breath: f64,
     breathed: bool,
+    /// Whether the browser was asked to keep its storage. Firefox asks the person in turn, so that waits until there is work.
+    has_asked_to_keep: bool,
 }
 
 impl Frames {
     /// The frame loop of an app.
     pub fn new(app: App) -> Frames {
-        Frames { app, breath: *BREATH.start(), breathed: false }
+        Frames { app, breath: *BREATH.start(), breathed: false, has_asked_to_keep: false }
     }
 
     /// A frame at a time, so many milliseconds after the one before.
@@ -104,6 +106,9 @@ impl Frames {
         }
         if has_failed {
             script::show_failure(&self.app);
+        }
+        if self.app.state().drafts.has_stored && !std::mem::replace(&mut self.has_asked_to_keep, true) {
+            work::ask_to_keep(&self.app);
         }
         story::frame(&self.app);
         retest::go_on(&self.app);

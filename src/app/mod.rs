@@ -59,6 +59,7 @@ mod ui;
 mod variables;
 mod verdict_state;
 mod why;
+mod work;
 mod worker_client;
 mod worker_pool;
 

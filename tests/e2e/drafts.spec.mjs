@@ -23,6 +23,34 @@ async function openTab(context, address) {
   return page;
 }
 
+test("all work goes to another browser in one file, where it overwrites nothing, and a refusal to keep it is told", async () => {
+  const loadInto = async (page, file) => {
+    await page.locator('[data-action="labs"]').click();
+    await page.getByLabel("Load saved work").setInputFiles(file);
+    return page.locator('.your-work [role="status"]');
+  };
+  const school = await open("#script/echo");
+  await school.page.evaluate(() => (navigator.storage.persist = async () => false));
+  await remarked(school.page, () => append(school.page, "// at school {"), /may delete your code/);
+  await school.page.locator('[data-action="labs"]').click();
+  await becomes(() => school.page.locator(".your-work").innerText(), /has not promised/);
+  assert.deepEqual(await violations(school.page), []);
+  const [download] = await Promise.all([school.page.waitForEvent("download"), school.page.getByRole("button", { name: "Save all my work" }).click()]);
+
+  const { page, errors } = await open("#script/echo");
+  await append(page, "// later, at home");
+  const status = await loadInto(page, { name: "work.json", mimeType: "application/json", buffer: Buffer.from("{}") });
+  await becomes(() => status.innerText(), /Nothing has changed/);
+  await page.getByLabel("Load saved work").setInputFiles(await download.path());
+  await becomes(() => status.innerText(), /It is loaded/);
+  await page.reload();
+  await holds(page, /at home$/);
+  await page.locator(".versions summary").click();
+  await page.locator(".versions .link").first().click();
+  await holds(page, /at school \{$/);
+  assert.deepEqual(errors, []);
+});
+
 test("a script that does not compile survives reload, another link and a closed tab, and Copy link says it lacks it", async () => {
   const { page, context, url, errors } = await open("#script/echo", { permissions: ["clipboard-write"] });
   await append(page, "function mine() {");

@@ -31,3 +31,4 @@ pub(crate) mod story;
 pub(crate) mod theory;
 pub(crate) mod view;
 pub(crate) mod visit;
+pub(crate) mod work;

@@ -46,7 +46,7 @@ pub(crate) fn Gallery() -> Html {
                     Shelf::Lessons | Shelf::Puzzles if open => html! { <Lessons are_puzzles={shelf == Shelf::Puzzles} /> },
                     Shelf::File if open => html! { <Writing /> },
                     Shelf::Course if open => html! { if let Some(path) = course { <CourseList {path} /> } },
-                    Shelf::Labs if open => html! { if let Ok(path) = SitePath::new(LIST_OF_LABS) { <CourseList key="labs" {path} /> } },
+                    Shelf::Labs if open => html! { if let Ok(path) = SitePath::new(LIST_OF_LABS) { <CourseList key="labs" {path} /><super::work::YourWork key="work" /> } },
                     Shelf::Course | Shelf::Lessons | Shelf::Puzzles | Shelf::Labs | Shelf::File => Html::default(),
                     Shelf::Scenarios => html! { <Scenarios /> },
                     Shelf::Theory => theory_cards::all(&app),

@@ -74,6 +74,7 @@ mod transport;
 mod tree;
 mod welcome;
 mod why;
+mod work;
 mod workbench;
 mod writing;
 
