@@ -113,6 +113,9 @@ fn read(log: &str) -> Result<String, BadLog> {
     let unreadable = |error| BadLog::Unreadable(log.to_owned(), error);
     let from: Box<dyn Read> = match log {
         "-" => Box::new(std::io::stdin().lock()),
+        path if std::fs::metadata(path).is_ok_and(|file| file.len() > LONGEST_LOG) => {
+            return Err(BadLog::TooLong(log.to_owned(), LONGEST_LOG));
+        }
         path => Box::new(std::fs::File::open(path).map_err(unreadable)?),
     };
     let mut bytes = Vec::new();

@@ -2,20 +2,30 @@
 
 use crate::io_error::describe;
 use crate::log_file;
-use std::io::{BufReader, Read};
+use flate2::bufread::MultiGzDecoder;
+use std::io::{BufRead, BufReader, Read};
 use std::path::{Path, PathBuf};
 
 /// The files in which Jepsen or Maelstrom keeps a history, the most exact first, and that of `netsplit test`.
 const HISTORIES: [&str; 4] = ["history.edn", "history.txt", "jepsen.log", "history.jsonl"];
 
-/// Opens a history: a file, the folder of a run, or standard input.
+/// The first bytes of a file that gzip has packed.
+const GZIP: [u8; 2] = [0x1f, 0x8b];
+/// In bytes.
+const BUFFER: usize = 1 << 16;
+
+/// Opens a history: a file, the folder of a run, or standard input. It may be packed with gzip.
 pub fn open(file: &str) -> Result<BufReader<Box<dyn Read>>, String> {
     let from: Box<dyn Read> = match file {
         "-" => Box::new(std::io::stdin().lock()),
         _ if log_file::is_log(file) => return Err(log_file::NO_HISTORY.to_owned()),
         _ => Box::new(std::fs::File::open(history_file(Path::new(file))?).map_err(|error| describe(&error))?),
     };
-    Ok(BufReader::with_capacity(1 << 16, from))
+    let mut from = BufReader::with_capacity(BUFFER, from);
+    if from.fill_buf().map_err(|error| describe(&error))?.starts_with(&GZIP) {
+        return Ok(BufReader::with_capacity(BUFFER, Box::new(MultiGzDecoder::new(from))));
+    }
+    Ok(from)
 }
 
 /// The file itself, or the history in a run's folder.
@@ -27,7 +37,10 @@ fn history_file(path: &Path) -> Result<PathBuf, String> {
     if !path.is_dir() {
         return Ok(path.to_owned());
     }
-    let found = HISTORIES.iter().map(|name| path.join(name)).find(|file| file.is_file());
+    let found = HISTORIES
+        .iter()
+        .flat_map(|name| [path.join(name), path.join(format!("{name}.gz"))])
+        .find(|file| file.is_file());
     found.ok_or_else(|| {
         format!("this folder has none of {}; name the folder of one run, such as store/latest", HISTORIES.join(", "))
     })

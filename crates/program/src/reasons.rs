@@ -38,9 +38,9 @@ fn limit_of_simulation(Stop { reason, stderr }: &Stop) -> Option<Bilingual> {
     let logged = |texts: &[&str]| stderr.iter().any(|line| texts.iter().any(|text| line.contains(text)));
     Some(match reason {
         Reason::Looped { .. } => told!(
-            "If it only has much to compute, raise --instruction-limit (`instruction-limit` in a scenario). \
+            "Check that each of its loops ends. Outside a lab, --instruction-limit allows longer steps. \
              If a goroutine never waits, this is a limit of the simulation, which has no pre-emption",
-            "如果它只是计算量大，请调高 --instruction-limit（场景中为 `instruction-limit`）。\
+            "请检查每个循环都会结束。在实验之外，可用 --instruction-limit 允许更长的步骤。\
              如果某个 goroutine 从不等待，这是模拟的限制：模拟中没有抢占"
         ),
         // Go reports a true deadlock itself.

@@ -58,6 +58,9 @@ pub struct GradeArgs {
     /// The column of a CSV file that has the links: its heading, or its number from 1
     #[arg(long, value_name = "COLUMN")]
     pub link_column: Option<String>,
+    /// With --table, the column that names each student's file or folder among the solutions. A group's rows name the same
+    #[arg(long, value_name = "COLUMN", requires = "table")]
+    pub file_column: Option<String>,
     /// Grade only this share of the solutions; 3/16 is the third of sixteen
     #[arg(long, value_name = "PART/OF", default_value_t)]
     pub part: super::Part,

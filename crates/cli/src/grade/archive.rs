@@ -1,9 +1,10 @@
 //! Unpacks a zip file in memory, within limits.
 
-use super::encoding::Encoding;
 use super::file::{Data, File, is_ignored};
+use super::zip_names;
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
 use netsplit_text::words::quoted;
+use rawzip::extra_fields::ExtraFieldId;
 use rawzip::{CompressionMethod, ZipArchive};
 
 const MOST_BYTES: u64 = 256 << 20;
@@ -29,13 +30,8 @@ pub fn unpack(zip: &File, usage: &mut Usage) -> Result<Vec<File>, String> {
     let mut files = Vec::new();
     for header in archive.entries() {
         let header = header.map_err(|_| DAMAGED)?;
-        // Windows writes names in its code page, and some of its tools write backslashes.
-        // Each part is read alone, so that the guess gives a folder the same name for all its files.
-        let mut decoded = Vec::new();
-        for part in header.file_path().as_bytes().split(|byte| *byte == b'/') {
-            decoded.push(Encoding::read(part, None, &[])?.0.replace('\\', "/"));
-        }
-        let path = decoded.join("/");
+        let unicode = header.extra_fields().find(|(id, _)| *id == ExtraFieldId::INFO_ZIP_UNICODE_PATH);
+        let path = zip_names::decode(header.file_path().as_bytes(), unicode.map(|(_, field)| field))?;
         let parts: Vec<_> = path.split('/').filter(|part| !["", "."].contains(part)).collect();
         if parts.contains(&"..") {
             return Err(format!("{} leads out of the zip file", quoted(&path)));

@@ -15,6 +15,7 @@ use crate::args::GradeArgs;
 use crate::remark;
 use netsplit_scenario::internal::lab::LabFile;
 use netsplit_scenario::{file, gallery, link};
+use netsplit_text::words::quoted;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -110,6 +111,9 @@ pub fn read_table(path: &str, how: &GradeArgs, reader: &Reader<'_>) -> Result<(T
     let [given] = files[..] else {
         return Err("--table writes one table again: give exactly one CSV file".to_owned());
     };
+    if how.file_column.is_some() && folders.is_empty() {
+        return Err("--file-column needs the folder or the zip file that holds the files".to_owned());
+    }
     let source = solutions::source_of(given);
     if is_input(path, how) {
         return Err(format!("--table would overwrite {path}, which is part of the input: name another file"));
@@ -137,7 +141,9 @@ pub fn read_table(path: &str, how: &GradeArgs, reader: &Reader<'_>) -> Result<(T
         let mut kind = if row.link.is_empty() { Work::Absent } else { Work::HandedIn };
         if row.link.is_empty() {
             let ungraded = |why: &str| Content::Ungraded(format!("no solution was found, {why}"));
-            if !has_work.contains(&true) {
+            if !row.file.is_empty() {
+                linked.content = ungraded(&format!("since there is no file or folder {}", quoted(&row.file)));
+            } else if !has_work.contains(&true) {
                 linked.content = ungraded("here or in any other row");
             } else if absent::may_be_no_student(&roster, nth, &has_work) {
                 linked.content = ungraded("and this row may be no student's");
@@ -182,6 +188,19 @@ fn choose(name: String, entries: Vec<Entry>, linked: Option<Submission>, reader:
     let (mut uploads, loose): (Vec<_>, Vec<_>) =
         entries.into_iter().partition(|entry| entry.is_folder || names::exported(&entry.name).is_some());
     uploads.sort_by_cached_key(|entry| Reverse(names::upload_time(&entry.name)));
+    let dated: Vec<_> = uploads.iter().filter(|entry| names::has_upload_time(&entry.name)).collect();
+    let times: BTreeSet<_> = dated.iter().filter_map(|entry| names::upload_time(&entry.name)).collect();
+    let several = dated.iter().filter(|_| dated.len() > 1);
+    let versions: Vec<_> = several.map(|entry| same::digests(&reader.read(entry).content)).collect();
+    if times.len() < dated.len() && versions.iter().any(|it| *it != versions[0]) {
+        let why = "it is not clear which upload is the latest: name one in a column, and give that as --file-column";
+        return Submission { name, ..Submission::new(&dated[0].source, Content::Ungraded(why.to_owned())) };
+    }
+    // An earlier upload stands in only if the latest has no solution, such as a report that was sent after the code.
+    if versions.first().is_some_and(Option::is_some) {
+        let earlier: Vec<String> = dated[1..].iter().map(|entry| entry.source.clone()).collect();
+        uploads.retain(|entry| !earlier.contains(&entry.source));
+    }
     if let Some(first) = loose.first() {
         uploads.push(Entry { files: loose.iter().flat_map(|entry| entry.files.clone()).collect(), ..first.clone() });
     }
@@ -227,18 +246,33 @@ fn entries_by_row(
             folder::entries(Path::new(given)).map_err(|reason| format!("{given}: {reason}"))?
         };
         entries.retain(|entry| !std::fs::canonicalize(&entry.source).is_ok_and(|path| own_files.contains(&path)));
-        let entries = unwrapped(entries, |entry| owner::of(entry, &[], rows).is_some());
-        for (entry, row) in with_owners(&entries, rows, MOST_WRAPPERS) {
+        let unwrapped = unwrapped(entries.clone(), |entry| owner::of(entry, &[], rows).is_some());
+        let mut named = Vec::new();
+        for (nth, row) in rows.iter().enumerate().filter(|(_, row)| !row.file.is_empty()) {
+            if let Some(entry) = folder::find(&entries, &row.file).or_else(|| folder::find(&unwrapped, &row.file)) {
+                named.push(entry.source.clone());
+                by_row[nth].push(entry);
+            }
+        }
+        for (entry, row) in with_owners(&unwrapped, rows, MOST_WRAPPERS) {
+            let is_named = named.iter().any(|source| Path::new(source).starts_with(&entry.source));
+            if is_named || row.is_some_and(|row| !rows[row].file.is_empty()) {
+                continue;
+            }
             let Some(row) = row else {
                 remark(&format!(
-                    "warning: {} is not graded, because it fits no single row. Name it after a student's name or ID",
+                    "warning: {} is not graded, because it fits no single row. Name it after a student's name or ID, \
+                     or use --file-column",
                     entry.source
                 ));
                 strays.push(entry.source);
                 continue;
             };
             if owner::may_be_shared(&entry, row, rows) {
-                remark(&format!("warning: {} may be a group's, and counts only for {}", entry.source, rows[row].name));
+                remark(&format!(
+                    "warning: {} may be a group's, and counts only for {}. --file-column names each member's work",
+                    entry.source, rows[row].name
+                ));
                 strays.push(entry.source.clone());
             }
             by_row[row].push(entry);
@@ -268,7 +302,13 @@ fn with_owners(entries: &[Entry], rows: &[Row], depth: usize) -> Vec<(Entry, Opt
 
 fn roster(source: &str, bytes: &[u8], how: &GradeArgs, needs_links: bool) -> Result<(Roster, Encoding), String> {
     let written = how.grade_column.iter().chain(&how.feedback_column).map(String::as_str).collect();
-    let columns = Columns { names: &how.name_column, link: how.link_column.as_deref(), written, needs_links };
+    let columns = Columns {
+        names: &how.name_column,
+        link: how.link_column.as_deref(),
+        file: how.file_column.as_deref(),
+        written,
+        needs_links,
+    };
     let (text, encoding) = Encoding::read(bytes, how.encoding, &columns.likely_headings())?;
     if let (Encoding::CodePage(page), None) = (encoding, how.encoding) {
         remark(&format!("{source}: read as {}. If names look wrong, choose another --encoding", page.name()));

@@ -6,6 +6,7 @@ use crate::io_error::describe;
 use netsplit_scenario::program::internal::javascript::LIBRARY;
 use std::collections::BTreeMap;
 use std::path::Path;
+use unicode_normalization::UnicodeNormalization;
 use walkdir::WalkDir;
 
 /// What one student has handed in at one time.
@@ -60,6 +61,22 @@ impl Entry {
 pub fn entries(path: &Path) -> Result<Vec<Entry>, String> {
     let all = if path.is_dir() { joined(listed(path, "")?) } else { Entry::of(File::at(path)).open()? };
     if all.is_empty() { Err("the folder is empty".to_owned()) } else { Ok(all) }
+}
+
+/// The file or folder at a path among these entries. Nothing outside them can be named.
+pub fn find(entries: &[Entry], path: &str) -> Option<Entry> {
+    // macOS separates accents from their letters.
+    let is_called = |entry: &Entry, name: &str| {
+        let loose = entry.files.iter().filter(|_| !entry.is_folder).map(|file| &file.name);
+        loose.chain([&entry.name]).any(|own| own.nfc().eq(name.nfc()))
+    };
+    let mut parts = path.split(['/', '\\']).filter(|part| !["", "."].contains(part));
+    let first = parts.next()?;
+    let mut found = entries.iter().find(|entry| is_called(entry, first))?.clone();
+    for part in parts {
+        found = found.open().ok()?.into_iter().find(|entry| is_called(entry, part))?;
+    }
+    Some(found)
 }
 
 /// The whole upload that a file belongs to, if a platform has named it.

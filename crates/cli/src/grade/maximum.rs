@@ -36,11 +36,17 @@ fn letters(text: &str) -> String {
 
 /// Each student's maximum for the column of grades. If that `is_needed`, one that is no number is an error.
 pub fn by_row(table: &Layout, grades: Option<usize>, is_needed: bool) -> Result<Vec<Option<Maximum>>, String> {
-    let of_row = |row: &Record| match written(table, row, grades) {
-        Some(text) if is_needed && read(text).is_none() => {
+    let columns = columns(table, grades);
+    let of_row = |row: &Record| match written(table, row, grades, &columns)[..] {
+        [] => Ok(None),
+        [first, ref others @ ..] if others.iter().any(|other| read(other) != read(first)) => match is_needed {
+            true => Err(format!("several columns may have the maximum, in line {}: give it as --out-of", row.line)),
+            false => Ok(None),
+        },
+        [text, ..] if is_needed && read(text).is_none() => {
             Err(format!("the maximum for line {} is {}: give a number as --out-of", row.line, quoted(text)))
         }
-        text => Ok(text.and_then(read)),
+        [text, ..] => Ok(read(text)),
     };
     let all: Vec<_> = table.records.iter().map(of_row).collect::<Result<_, _>>()?;
     if is_needed && all.iter().all(Option::is_none) {
@@ -49,15 +55,31 @@ pub fn by_row(table: &Layout, grades: Option<usize>, is_needed: bool) -> Result<
     Ok(all)
 }
 
-/// A row's maximum as it is written: in a row below the headings (Canvas), in the heading of the grades (Blackboard,
-/// Brightspace), or in a column (Moodle).
-fn written<'a>(table: &'a Layout, row: &'a Record, grades: Option<usize>) -> Option<&'a str> {
+/// The columns that may have the maximum: one that names the assignment, as "Lab 1 - Max Points" does, or else those that name none.
+fn columns(table: &Layout, grades: Option<usize>) -> Vec<usize> {
+    let after = |assignment: &str| -> Vec<usize> {
+        let is_maximum = |column: &usize| {
+            let rest = table.heading(*column).strip_prefix(assignment);
+            Some(*column) != grades
+                && rest.is_some_and(|it| {
+                    NAMES.contains(&&*letters(it)) && (assignment.is_empty() || !it.contains(char::is_numeric))
+                })
+        };
+        (0..table.width).filter(is_maximum).collect()
+    };
+    let own = grades.map(|column| after(table.heading(column))).unwrap_or_default();
+    if own.is_empty() { after("") } else { own }
+}
+
+/// What may be a row's maximum, as it is written: in a row below the headings (Canvas), in the heading of the grades
+/// (Blackboard, Brightspace), or else in columns (Moodle).
+fn written<'a>(table: &'a Layout, row: &'a Record, grades: Option<usize>, columns: &[usize]) -> Vec<&'a str> {
     let in_row = grades.zip(table.subheadings.last()).map(|(column, possible)| possible.cell(column));
-    let is_maximum = |column: &usize| Some(*column) != grades && NAMES.contains(&&*letters(table.heading(*column)));
-    // Of several, the first one after the grades belongs to them.
-    let in_column = (grades.unwrap_or(0)..table.width).chain(0..table.width).find(is_maximum).map(|it| row.cell(it));
-    let places = [in_row, grades.and_then(|column| in_heading(table.heading(column))), in_column];
-    places.into_iter().flatten().find(|it| !it.is_empty())
+    let places = [in_row, grades.and_then(|column| in_heading(table.heading(column)))];
+    match places.into_iter().flatten().find(|it| !it.is_empty()) {
+        Some(sure) => vec![sure],
+        None => columns.iter().map(|column| row.cell(*column)).filter(|it| !it.is_empty()).collect(),
+    }
 }
 
 fn in_heading(heading: &str) -> Option<&str> {

@@ -27,6 +27,7 @@ mod staged;
 mod table;
 pub mod trial;
 mod wrapping;
+mod zip_names;
 
 use crate::args::{GradeArgs, Part};
 use crate::input::{self, InputError, labs};

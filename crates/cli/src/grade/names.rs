@@ -65,16 +65,30 @@ fn brightspace(name: &str) -> Option<Exported<'_>> {
     Some(Exported { prefix: name.strip_suffix(own)?, student, id: "", own })
 }
 
-/// When it was handed in, as a text that sorts by time. Only Blackboard and Brightspace export earlier uploads.
+/// Whether a name says when it was handed in. Only Blackboard and Brightspace export earlier uploads.
+pub fn has_upload_time(name: &str) -> bool {
+    attempt(name).is_some() || brightspace(name).is_some()
+}
+
+/// That time, as a text that sorts. Nothing unless its month has an English name: numbers leave the order of day and month open.
 pub fn upload_time(name: &str) -> Option<String> {
+    const MONTHS: [&str; 12] = ["jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"];
     if let Some(attempt) = attempt(name) {
         return Some(attempt.time.to_owned());
     }
-    let parts: Vec<_> = brightspace(name)?.prefix.split(" - ").nth(2)?.split_whitespace().collect();
-    let [month, day, year, clock, half] = parts[..] else { return None };
-    let month = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".find(month.get(..3)?)?;
-    let clock: u32 = clock.parse().ok()?;
-    Some(format!("{year} {month:02} {day:0>3} {half} {:04}", clock % 1200))
+    let written = brightspace(name)?.prefix.split(" - ").nth(2)?.to_lowercase().replace([',', '.'], "");
+    let parts: Vec<_> = written.split_whitespace().collect();
+    let [first, second, year, clock, ref half @ ..] = parts[..] else { return None };
+    let (day, month) = if is_number(first) { (first, second) } else { (second, first) };
+    let month = MONTHS.iter().position(|it| month.starts_with(it))? + 1;
+    let (year, day, clock): (u32, u32, u32) = (year.parse().ok()?, day.parse().ok()?, clock.parse().ok()?);
+    let clock = match half {
+        [] => clock,
+        ["am"] => clock % 1200,
+        ["pm"] => clock % 1200 + 1200,
+        _ => return None,
+    };
+    Some(format!("{year:04}-{month:02}-{day:02}-{clock:04}"))
 }
 
 /// `lovelaceada_LATE_17_90080_main.mjs`, `lovelaceada_17_link.html`

@@ -39,11 +39,22 @@ pub fn of(entry: &Entry, siblings: &[Entry], rows: &[Row]) -> Option<usize> {
         ([row], _) if by_name.is_empty() || by_name.contains(row) => Some(*row),
         ([], [row]) => {
             let own = number(&rows[*row]);
-            let is_namesake = !own.is_empty() && !id.is_empty() && (is_sure_id || own.len() == id.len());
+            // Moodle's folders have the number of a participant. Its gradebook has an "ID number", which is another.
+            let is_other_kind = names::moodle(&entry.name).is_some()
+                && rows.iter().all(|row| !row.id.contains(char::is_alphabetic) && !is_in_a_name(row, siblings));
+            let is_namesake =
+                !is_other_kind && !own.is_empty() && !id.is_empty() && (is_sure_id || own.len() == id.len());
             (!is_namesake).then_some(*row)
         }
         _ => None,
     }
+}
+
+fn is_in_a_name(row: &Row, entries: &[Entry]) -> bool {
+    entries
+        .iter()
+        .filter_map(|entry| names::exported(&entry.name))
+        .any(|it| it.id.trim_start_matches('0') == number(row))
 }
 
 /// The row with the longest login that ends the title. What comes before it is the assignment, which all attempts share.

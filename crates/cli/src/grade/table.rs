@@ -114,7 +114,9 @@ impl Table {
         for &(_, column) in &filled {
             let title = layout.titles(&[column]);
             if columns_read.contains(&column) {
-                return Err(format!("{title} has the names or the links: choose another column to write to"));
+                return Err(format!(
+                    "{title} has the names, the links or the files: choose another column to write to"
+                ));
             }
         }
         let maxima = maximum::by_row(&layout, grades, grades.is_some() && how.out_of.is_none())?;

@@ -198,3 +198,25 @@ fn a_file_that_is_too_long_to_be_read_back_is_written_with_a_warning() {
     assert_eq!(code(&shown), 0, "{}", err(&shown));
     assert!(err(&shown).contains("at most 131072 can be read back"), "{} bytes", out(&shown).len());
 }
+
+#[test]
+fn a_history_may_be_packed_and_a_huge_log_is_refused_unread() {
+    use std::io::Write;
+    let mut packed = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::fast());
+    packed
+        .write_all(b"{:process 0, :type :invoke, :f :write, :value 1}\n{:process 0, :type :ok, :f :write, :value 1}\n")
+        .unwrap();
+    let packed = packed.finish().unwrap();
+    let whole = crate::run(&["check", "--model", "register", &crate::file("history.edn.gz", &packed)]);
+    assert!(crate::out(&whole).contains("linearizable\ttrue"), "{}", crate::err(&whole));
+    crate::refused(
+        &["check", "--model", "register", &crate::file("cut.edn.gz", &packed[..packed.len() / 2])],
+        &["cut.edn.gz"],
+    );
+
+    // A file without content takes no room on the disk.
+    let log = crate::file("huge.log", b"");
+    std::fs::File::options().write(true).open(&log).unwrap().set_len(1_100 << 20).unwrap();
+    crate::refused(&["import-shiviz", &log], &["at most 1073741824 bytes"]);
+    std::fs::remove_file(log).unwrap();
+}

@@ -33,6 +33,8 @@ fn points_are_scaled_to_the_maximum_of_the_table() {
         ("Name;Lab;Maximumcijfer;Tekst\nAda;$;25,00;@\n", "", "12,5"),
         ("Name;Link;Lab [Total Pts: 5 Score] |12\nAda;@;$\n", "", "2,5"),
         ("Name,Link,Lab Points Grade <Numeric MaxPoints:6>\nAda,@,$\n", "", "3"),
+        ("Name,Link,Lab 2,Lab 2 - Max Points,Lab,Lab - Max Points\nAda,@,1,5.0,$,30.0\n", "", "15"),
+        ("Name,Link,Max points,Lab,Max points,Exam\nAda,@,30,$,100,\n", "--out-of=30", "15"),
         ("Name,Link,Lab,满分\nAda,@,$,２０\n", "", "10"),
         ("Name,Link,Lab\nTotal,,\nAda,@,$\n\nAverage,,\n", "--out-of=8", "4"),
         ("Name,Link,Lab,Max points\nAda,@,$,pass\n", "--out-of=8", "4"),
@@ -42,6 +44,9 @@ fn points_are_scaled_to_the_maximum_of_the_table() {
         let (written, said) = graded(&exercise, table.replace('$', "").as_bytes(), &options);
         assert_eq!(String::from_utf8(written).unwrap(), table.replace('$', points), "{said}");
     }
+    let (written, said) =
+        graded(&exercise, b"Name,Link,Max points,Lab,Max points\nAda,,30,,100", &["--grade-column=Lab"]);
+    assert!(written.is_empty() && said.contains("several columns may have the maximum"), "{said}");
     for (heading, points) in [("Grade/20.00", 10), ("Due 3/14", 1)] {
         let table = format!("Name,Link,{heading}\nAda,{half},");
         let (written, said) = graded(&exercise, table.as_bytes(), &["--grade-column=3"]);

@@ -128,7 +128,10 @@ fn the_table_comes_back_whole_with_the_grades() {
         run(&["grade", &exercise, &file("table-bare.csv", &rows(",", ",")), "--table", &graded, "--grade-column", "3"]);
     assert_eq!(written(), rows(",", ",1\n"), "{}", err(&output));
 
-    refused(&["grade", &exercise, &given, "--table", &graded, "--grade-column", "Link"], &["names or the links"]);
+    refused(
+        &["grade", &exercise, &given, "--table", &graded, "--grade-column", "Link"],
+        &["names, the links or the files"],
+    );
     refused(&["grade", &exercise, &given, &given, "--table", &graded], &["exactly one"]);
     refused(&["grade", &exercise, &given, "--table", &given], &["overwrite"]);
     refused(&["grade", &exercise, &exercise, "--table", &graded], &["needs a table"]);

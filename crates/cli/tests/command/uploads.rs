@@ -99,7 +99,7 @@ fn the_latest_attempt_counts_for_the_student_with_exactly_its_login() {
     for (attempts, table) in [
         (&[("j_li", 1, RIGHT)][..], "A,j_li,2\nB,li,0\nC,jli,0\n"),
         (&[("j_li", 1, RIGHT), ("bo", 1, WRONG)], "B,li,\nC,jli,\nD,bo,0\n"),
-        (&[("li", 1, WRONG), ("li", 2, RIGHT), ("bo", 1, RIGHT), ("bo", 2, WRONG)], "B,li,2\nD,bo,\n"),
+        (&[("li", 1, WRONG), ("li", 2, RIGHT), ("bo", 1, RIGHT), ("bo", 2, WRONG)], "B,li,2\nD,bo,0\n"),
     ] {
         let names: Vec<_> = attempts.iter().map(|(login, day, _)| name(login, *day)).collect();
         let files: Vec<_> = names.iter().zip(attempts).map(|(name, (.., code))| (name.as_str(), *code)).collect();
@@ -113,10 +113,42 @@ fn the_latest_attempt_counts_for_the_student_with_exactly_its_login() {
 #[test]
 fn the_latest_upload_counts() {
     let [exercise, ..] = class("latest");
-    for times in [["Dec 30, 2025 900 PM", "Jan 2, 2026 900 AM"], ["Oct 1, 2026 1210 PM", "Oct 1, 2026 130 PM"]] {
+    for (times, expected) in [
+        (["Dec 30, 2025 900 PM", "Jan 2, 2026 900 AM"], "0"),
+        (["Oct 1, 2026 1210 PM", "Oct 1, 2026 130 PM"], "0"),
+        (["13 September 2026 310 PM", "14 September 2026 905 AM"], "0"),
+        (["9 Sep 2026 905", "9 Sep 2026 1505"], "0"),
+        (["1 Okt 2026 905", "2 Okt 2026 905"], ""),
+    ] {
         let [early, late] = times.map(|time| format!("55-4711 - Ada Love - {time}/a.script"));
-        assert_eq!(marks(&exercise, &[(&early, WRONG), (&late, RIGHT)]).0, ["2", "0"]);
+        let (marks, said) = marks(&exercise, &[(&early, RIGHT), (&late, WRONG)]);
+        assert!(marks == [expected, "0"] && said.contains("--file-column") == expected.is_empty(), "{times:?}: {said}");
     }
+}
+
+#[test]
+fn a_column_names_the_work_of_a_student_or_a_group() {
+    let [exercise, ..] = class("column");
+    let files = [
+        ("all/red/a.script", RIGHT),
+        ("all/Cy.script", RIGHT),
+        ("all/second try.script", WRONG),
+        ("all/Di.script", RIGHT),
+    ];
+    let table = "Name,File,Lab\nAda,red,2\nBo,all\\red\\a.script,2\nCy,second try.script,0\nDi,,2\nEd,../red,\n";
+    let options = [&file("column.zip", &zip(&files)), "--grade-column=Lab", "--file-column=File"];
+    let (written, said) = graded(&exercise, table.replace(['0', '2'], "").as_bytes(), &options);
+    assert_eq!(String::from_utf8(written).unwrap(), table, "{said}");
+    assert!(said.contains("no file or folder \"../red\"") && !said.contains("fits no single row"), "{said}");
+}
+
+#[test]
+fn a_participants_number_is_not_held_against_an_id_number() {
+    let [exercise, ..] = class("participants");
+    assert_eq!(marks(&exercise, &[("Ada Love_8812_assignsubmission_file/a.script", RIGHT)]).0, ["2", "0"]);
+    // Bo's folder shows that these are the same kind of number, so Ada's is a namesake's.
+    let files = ["Ada Love_8812", "Bo Li_1018"].map(|name| format!("{name}_assignsubmission_file/a.script"));
+    assert_eq!(marks(&exercise, &[(&files[0], RIGHT), (&files[1], RIGHT)]).0, ["", "2"]);
 }
 
 #[test]

@@ -17,7 +17,7 @@ pub const NATIVE: Inputs = &[
     &[".github", "LICENSE-*", "Trunk.toml", "index.html", "tests/labs", "tests/parity"],
     // Tests of xtask search these.
     &["tests/*.rs", "tests/e2e/*.spec.mjs"],
-    &["docs/picture.png", "docs/protocols", "docs/rules"],
+    &["docs/command-reference.md", "docs/picture.png", "docs/protocols", "docs/rules"],
     &["docs/bugs.md", "docs/lessons.md", "docs/scenarios.md", "docs/searching.md", "docs/upgrading.md"],
 ];
 pub const WASM: Inputs =

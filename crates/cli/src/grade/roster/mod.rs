@@ -1,85 +1,20 @@
 //! Reads a table of names and links, as forms and spreadsheets export it. It finds the separator, the headings and the
 //! columns by what the cells hold, and says what it has found.
 
-use super::cells::SEPARATORS;
-use super::feedback::without_feedback;
-use super::links::has_link;
-use netsplit_text::words::{listed, quoted};
-use std::collections::BTreeMap;
-use std::ops::Range;
+mod header;
+mod layout;
+mod records;
+mod vocabulary;
 
-/// Words in the heading of a column with names, with addresses for mail, and with links.
-const NAMES: &[&str] = &[
-    "name",
-    "names",
-    "firstname",
-    "lastname",
-    "fullname",
-    "surname",
-    "student",
-    "vorname",
-    "nachname",
-    "nom",
-    "prénom",
-    "nombre",
-    "姓名",
-    "名字",
-    "学生",
-    "全名",
-    "學生",
-    "氏名",
-    "名前",
-    "이름",
-    "성명",
-    "имя",
-    "фамилия",
-    "фио",
-];
-const MAILS: &[&str] = &["email", "mail", "username", "邮箱"];
-const LINKS: &[&str] = &["link", "links", "url", "solution", "链接"];
-/// The headings of the column with the numbers that a platform puts into the names of files.
-const IDS: &[&str] = &[
-    "id",
-    "identifier",
-    "student id",
-    "student number",
-    "id number",
-    "identifiant",
-    "identificador",
-    "标识符",
-    "学号",
-];
-/// Words in the headings of other columns that identify a student.
-const LOGINS: &[&str] = &["login", "sis", "netid", "orgdefinedid", "matrikelnummer"];
-/// The last word in the label of a row that sums up the class, and labels that can also be a student's name.
-const SUMMARIES: &[&str] = &[
-    "total",
-    "totals",
-    "subtotal",
-    "average",
-    "avg",
-    "median",
-    "stdev",
-    "deviation",
-    "highest",
-    "lowest",
-    "minimum",
-    "maximum",
-    "possible",
-    "summe",
-    "gesamt",
-    "durchschnitt",
-    "moyenne",
-    "promedio",
-    "mittelwert",
-    "合计",
-    "总计",
-    "平均",
-    "平均分",
-];
-const SUMMARIES_OR_NAMES: &[&str] = &["min", "max", "mean", "sum", "count", "std dev"];
-/// Brightspace puts this after the name of an assignment.
-const POINTS_GRADE: &str = " Points Grade";
+use header::{header, is_summary, subheadings};
+pub use layout::Layout;
+use netsplit_text::words::quoted;
+pub use records::Record;
+use records::best_records;
+use std::collections::BTreeMap;
+pub use vocabulary::mentions;
+use vocabulary::{IDS, LINKS, LOGINS, MAILS, NAMES};
+
 /// A larger table is no class.
 const MOST_COLUMNS: usize = 1_000;
 const MOST_LINES: usize = 100_000;
@@ -90,7 +25,7 @@ pub struct Roster {
     pub rows: Vec<Row>,
     /// Which columns were taken, in words.
     pub reading: String,
-    /// The columns of names and links.
+    /// The columns of names, links and files.
     pub columns_read: Vec<usize>,
     /// What is ambiguous, each with its line.
     pub warnings: Vec<(usize, String)>,
@@ -112,44 +47,15 @@ pub struct Row {
     pub has_other_link: bool,
     /// The cell that should have the link.
     pub link: String,
-}
-
-/// A line of a table, or several if a cell has line breaks.
-pub struct Record {
-    /// The number of its first line.
-    pub line: usize,
-    /// Where it stands in the text, with its line break.
-    pub span: Range<usize>,
-    /// Its cells with the spaces around them...
-    pub written: Vec<String>,
-    /// ...and without these and our feedback.
-    cells: Vec<String>,
-    /// The columns in which it has a link.
-    links: Vec<usize>,
-}
-
-impl Record {
-    /// Empty beyond the last one.
-    pub fn cell(&self, column: usize) -> &str {
-        self.cells.get(column).map_or("", String::as_str)
-    }
-    fn columns_about(&self, words: &[&str]) -> Vec<usize> {
-        (0..self.cells.len()).filter(|column| mentions(self.cell(*column), words)).collect()
-    }
-}
-
-/// Whether a text has one of the words.
-pub fn mentions(heading: &str, words: &[&str]) -> bool {
-    let heading = heading.to_lowercase();
-    // Chinese has no spaces between words.
-    let is_it = |word: &str| words.iter().any(|known| word == *known || !known.is_ascii() && word.contains(known));
-    heading.split(|c: char| !c.is_alphanumeric()).any(is_it)
+    /// The path of the student's file or folder, if the teacher has named it.
+    pub file: String,
 }
 
 /// The columns that the teacher has named, by their headings or their numbers from 1.
 pub struct Columns<'a> {
     pub names: &'a [String],
     pub link: Option<&'a str>,
+    pub file: Option<&'a str>,
     /// Those for grades and feedback.
     pub written: Vec<&'a str>,
     /// False if the solutions may be in a folder instead.
@@ -158,7 +64,13 @@ pub struct Columns<'a> {
 
 impl Columns<'_> {
     fn all(&self) -> Vec<&str> {
-        self.names.iter().map(String::as_str).chain(self.link).chain(self.written.iter().copied()).collect()
+        self.names
+            .iter()
+            .map(String::as_str)
+            .chain(self.link)
+            .chain(self.file)
+            .chain(self.written.iter().copied())
+            .collect()
     }
 
     /// Words that the table's headings may have.
@@ -218,6 +130,7 @@ pub fn read(text: &str, columns: &Columns<'_>) -> Result<Roster, String> {
         [] => table.name_columns(link),
         given => given.iter().map(|given| table.column(given)).collect::<Result<_, _>>()?,
     };
+    let file = columns.file.map(|given| table.column(given)).transpose()?;
     let logins = table.columns_about(&[MAILS, LOGINS].concat());
     let row = |record: &Record| {
         // A separator in a name without quotes moves the cells after it.
@@ -235,6 +148,7 @@ pub fn read(text: &str, columns: &Columns<'_>) -> Result<Roster, String> {
             id,
             logins,
             has_other_link: !asked && record.links.len() > 1,
+            file: file.map_or("", |column| record.cell(column)).to_owned(),
             link: record.cell(*moved.unwrap_or(&link)).to_owned(),
         }
     };
@@ -246,32 +160,13 @@ pub fn read(text: &str, columns: &Columns<'_>) -> Result<Roster, String> {
     warnings.extend(table.records.iter().filter_map(|record| Some((record.line, table.doubt(record, link, asked)?))));
     warnings.extend(same_names(&rows));
     warnings.sort();
-    Ok(Roster { rows, reading, columns_read: [names, vec![link]].concat(), warnings, layout: table })
-}
-
-/// How many records below the headings are no students. Canvas has a row without a name that says how grades are posted,
-/// and then one with the possible points. It translates that row's name, but indents it and gives it no ID.
-fn subheadings(header: &Record, records: &[Record]) -> usize {
-    let name = header.columns_about(NAMES).first().copied().unwrap_or(0);
-    let nameless = records.iter().take_while(|it| it.cell(name).is_empty() && it.links.is_empty()).count();
-    let has_points = |record: &Record| {
-        let lacks_id = header.cells.iter().position(|it| it == "ID").is_some_and(|id| record.cell(id).is_empty());
-        let is_named = record.cell(name).eq_ignore_ascii_case("points possible");
-        record.links.is_empty()
-            && (is_named || lacks_id && record.written.get(name).is_some_and(|it| it.starts_with("    ")))
-    };
-    if records.get(nameless).is_some_and(has_points) { nameless + 1 } else { 0 }
-}
-
-/// Whether a record has no link, and begins with a label such as "Class average". In doubt it is a student's.
-fn is_summary(record: &Record, follows_summary: bool) -> bool {
-    let mut filled = record.cells.iter().filter(|cell| !cell.is_empty());
-    let label = filled.next().map_or(String::new(), |cell| cell.to_lowercase().replace(['.', ':', '：'], ""));
-    // A formula, or its error such as `#DIV/0!`, is no part of a name.
-    let is_alone = filled.next().is_none_or(|it| it.starts_with(['=', '#']) || !it.contains(char::is_alphabetic));
-    let is_label = label.rsplit(' ').next().is_some_and(|word| SUMMARIES.contains(&word))
-        || follows_summary && SUMMARIES_OR_NAMES.contains(&label.as_str());
-    record.links.is_empty() && is_alone && is_label
+    Ok(Roster {
+        rows,
+        reading,
+        columns_read: [names, vec![link], Vec::from_iter(file)].concat(),
+        warnings,
+        layout: table,
+    })
 }
 
 /// A warning for each row whose name an earlier one has.
@@ -284,234 +179,13 @@ fn same_names(rows: &[Row]) -> impl Iterator<Item = (usize, String)> {
     })
 }
 
-/// Which record has the headings. Titles may stand above it, and rows without a link below. A student's row that is taken
-/// for headings would get no grade, so in doubt there are none. `asked_for` are the columns that somebody has named.
-fn header(records: &[Record], asked_for: &[&str], warnings: &mut Vec<(usize, String)>) -> Option<usize> {
-    let top = &records[..records.iter().take_while(|record| record.links.is_empty()).count()];
-    let student = records.get(top.len());
-    let filled = |record: &Record| record.cells.iter().filter(|cell| !cell.is_empty()).count();
-    let width = student.map_or(2, |first| filled(first).min(2));
-    // For each time, number or address in the student's row, whether a record has one above it.
-    let data_above = |record: &Record| -> Vec<bool> {
-        let is_data = |cell: &str| cell.contains(|c: char| c.is_ascii_digit() || c == '@') && !has_link(cell);
-        let cells = student.into_iter().flat_map(|it| it.cells.iter().zip(&record.cells));
-        cells.filter(|(own, above)| is_data(own) && !above.is_empty()).map(|(_, above)| is_data(above)).collect()
-    };
-    let is_heading = |cell: &String| {
-        let cell = cell.to_lowercase();
-        let is_asked_for = |given: &&str| given.parse::<usize>().is_err() && given.trim().to_lowercase() == cell;
-        [NAMES, MAILS, LINKS].concat().contains(&cell.replace(' ', "").as_str()) || asked_for.iter().any(is_asked_for)
-    };
-    let known =
-        |record: &Record| [NAMES, MAILS, LINKS].iter().filter(|it| !record.columns_about(it).is_empty()).count();
-    let candidates = || top.iter().enumerate().filter(|(_, record)| filled(record) >= width);
-    let is_sure = |record: &Record| {
-        let is_like_student = data_above(record).first() == Some(&true);
-        record.cells.iter().any(is_heading) || known(record) >= 2 && !is_like_student
-    };
-    if let Some((at, _)) = candidates().filter(|(_, it)| is_sure(it)).min_by_key(|(_, it)| known(it) < 2) {
-        return Some(at);
-    }
-    let is_likely = |record: &Record| {
-        let data = data_above(record);
-        let has_names = !record.columns_about(NAMES).is_empty() || !record.columns_about(MAILS).is_empty();
-        let is_full = student.is_none_or(|it| !record.cell(it.links[0]).is_empty());
-        is_full && data.first().map_or(has_names, |is_data| !is_data)
-    };
-    let likely = candidates().find(|(_, record)| is_likely(record));
-    let (_, record) = likely.or_else(|| candidates().next())?;
-    let warning = match likely {
-        Some(_) => {
-            "this row is taken for the headings. If it is a student's, add headings such as Name and Link above it"
-        }
-        None => {
-            "this row has no link, and is graded as a student's. It may be headings: then name one with --link-column"
-        }
-    };
-    warnings.push((record.line, warning.to_owned()));
-    likely.map(|(at, _)| at)
-}
-
-/// A table as it was written.
-pub struct Layout {
-    /// All of it, with line feeds...
-    pub text: String,
-    /// ...in the place of these.
-    pub line_end: &'static str,
-    pub separator: char,
-    pub header: Option<Record>,
-    /// The rows between the headings and the students. The last has the possible points.
-    pub subheadings: Vec<Record>,
-    /// The students' rows that are not empty.
-    pub records: Vec<Record>,
-    /// The most cells in a row.
-    pub width: usize,
-}
-
-impl Layout {
-    /// What is ambiguous in a row. `is_chosen` says whether somebody has named the column of links.
-    fn doubt(&self, record: &Record, link: usize, is_chosen: bool) -> Option<String> {
-        let headed = self.header.as_ref().map_or(self.width, |header| header.cells.len());
-        let found = || self.titles(&record.links);
-        match record.links.as_slice() {
-            _ if record.cells.iter().skip(headed).any(|cell| !cell.is_empty()) => {
-                Some("this row has more cells than there are headings, so some may be in the wrong column".to_owned())
-            }
-            _ if is_chosen => None,
-            [] => None,
-            [only] if *only == link => None,
-            [first, ..] => {
-                let graded = self.titles(&[if record.links.contains(&link) { link } else { *first }]);
-                Some(format!("this row has links in {}, and the one in {graded} is graded", found()))
-            }
-        }
-    }
-
-    /// Empty if there is none.
-    pub fn heading(&self, column: usize) -> &str {
-        self.header.as_ref().map_or("", |header| header.cell(column))
-    }
-    /// A heading without what platforms add to an assignment's name, as in "Lab 1 (4711)".
-    fn assignment(&self, column: usize) -> &str {
-        let heading = self.heading(column);
-        heading
-            .rsplit_once(['(', '[', '<', '（'])
-            .map_or(heading, |(name, _)| name)
-            .trim()
-            .trim_end_matches(POINTS_GRADE)
-    }
-    /// That name, or the whole heading if another column has the same.
-    pub fn unique_name(&self, column: usize) -> &str {
-        let name = self.assignment(column);
-        let is_shared = (0..self.width).any(|other| other != column && self.assignment(other) == name);
-        if is_shared { self.heading(column) } else { name }
-    }
-    /// The columns whose heading has one of the words.
-    pub fn columns_about(&self, words: &[&str]) -> Vec<usize> {
-        self.header.as_ref().map(|header| header.columns_about(words)).unwrap_or_default()
-    }
-    /// Some columns in words.
-    pub fn titles(&self, columns: &[usize]) -> String {
-        let title = |column: &usize| match self.heading(*column) {
-            "" => format!("column {}", column + 1),
-            heading => quoted(heading),
-        };
-        listed(columns.iter().map(title).collect::<Vec<_>>().iter().map(String::as_str))
-    }
-
-    /// The column with this heading, or with this number from 1.
-    pub fn column(&self, given: &str) -> Result<usize, String> {
-        let by_heading = (0..self.width).find(|it| self.heading(*it).to_lowercase() == given.trim().to_lowercase());
-        let by_number = given.parse::<usize>().ok().filter(|it| (1..=self.width).contains(it)).map(|it| it - 1);
-        let all: Vec<usize> = (0..self.width).collect();
-        let name = given.trim().trim_end_matches(POINTS_GRADE).to_lowercase();
-        let mut alike = (0..self.width).filter(|it| self.assignment(*it).to_lowercase() == name);
-        let found = by_heading.or(by_number).or(alike.next().filter(|_| alike.next().is_none()));
-        found.ok_or_else(|| format!("no column {}: there are {}", quoted(given), self.titles(&all)))
-    }
-
-    fn link_column(&self) -> Result<usize, String> {
-        let count = |column: usize| self.records.iter().filter(|record| record.links.contains(&column)).count();
-        let counts: Vec<usize> = (0..self.width).map(count).collect();
-        let most = counts.iter().copied().max().unwrap_or(0);
-        let mut columns: Vec<usize> = (0..self.width).filter(|it| 2 * counts[*it] > most).collect();
-        // Links beyond the last heading are in cells that have moved.
-        let is_headed = |column: &usize| self.header.as_ref().is_none_or(|header| *column < header.cells.len());
-        if most == 0 {
-            columns = self.columns_about(LINKS);
-        } else if columns.iter().any(is_headed) {
-            columns.retain(is_headed);
-        }
-        match columns.as_slice() {
-            [one] => Ok(*one),
-            [] => {
-                Err("no cell has a link. Each row needs a name, and the link from \"Copy link\" in the page".to_owned())
-            }
-            several => Err(format!("there are links in {}: choose one with --link-column", self.titles(several))),
-        }
-    }
-
-    /// Those whose heading says so, or else the first one with words in it: forms begin with the time.
-    fn name_columns(&self, link: usize) -> Vec<usize> {
-        let cells = |column: usize| self.records.iter().map(move |it| it.cell(column)).filter(|it| !it.is_empty());
-        let is_used = |column: &usize| *column != link && cells(*column).next().is_some();
-        let has_words = |column: &usize| cells(*column).any(|cell| !cell.starts_with(|c: char| c.is_ascii_digit()));
-        let is_name = |column: &usize| !mentions(self.heading(*column), &["id", "number", "email"]);
-        let others = || (0..self.width).filter(is_used);
-        let choices: [Vec<usize>; 5] = [
-            self.columns_about(NAMES).into_iter().filter(is_used).filter(is_name).collect(),
-            self.columns_about(NAMES).into_iter().filter(is_used).collect(),
-            self.columns_about(MAILS).into_iter().filter(is_used).take(1).collect(),
-            others().filter(has_words).take(1).collect(),
-            others().next_back().into_iter().collect(),
-        ];
-        choices.into_iter().find(|columns| !columns.is_empty()).unwrap_or_default()
-    }
-}
-
-/// The separator, with its records, that gives headings as wide as a student's row. Next, it leaves the most links in cells
-/// of their own, and cuts the most rows.
-fn best_records(text: &str) -> (char, Vec<Record>) {
-    let score = |(_, records): &(char, Vec<Record>)| {
-        let is_alone = |cell: &str| !cell.contains(SEPARATORS) && !cell.contains('"');
-        let alone = records.iter().filter(|it| it.links.iter().any(|column| is_alone(it.cell(*column)))).count();
-        let (top, rows) = records.split_at(records.iter().take_while(|it| it.links.is_empty()).count());
-        let fits =
-            |it: &Record| it.cells.len() > 1 && rows.iter().take(10).any(|row| row.cells.len() == it.cells.len());
-        let is_headed = top.iter().any(|it| fits(it) && !it.columns_about(NAMES).is_empty());
-        (is_headed, alone, records.iter().filter(|it| it.cells.len() > 1).count())
-    };
-    // Of equals, the last one counts.
-    let all = SEPARATORS.into_iter().rev().map(|separator| (separator, records(text, separator)));
-    all.max_by_key(score).unwrap_or_default()
-}
-
-/// The records that are not empty. The text's lines end in line feeds.
-fn records(text: &str, separator: char) -> Vec<Record> {
-    let mut builder = csv::ReaderBuilder::new();
-    builder.has_headers(false).flexible(true).delimiter(separator as u8);
-    // The reader has begun at `start`, and the next record begins at `at`.
-    let (mut reader, mut start, mut at) = (builder.from_reader(text.as_bytes()), 0, 0);
-    let (mut records, mut line) = (Vec::new(), 1);
-    while let Some(Ok(record)) = reader.records().next() {
-        let begin = text.len() - text[at..].trim_start_matches('\n').len();
-        let mut end = start + reader.position().byte() as usize;
-        let mut written: Vec<String> = record.iter().map(str::to_owned).collect();
-        // A quote that is never closed would swallow the rows below it.
-        let is_row = |line: &str| line.contains(separator) && line.split(separator).any(has_link);
-        let is_closed = |cell: &str| {
-            let after = text[begin..end].split_once(&format!("\"{}\"", cell.replace('"', "\"\"")));
-            after.is_some_and(|(_, rest)| rest.is_empty() || rest.starts_with([separator, '\n']))
-        };
-        if written.iter().any(|cell| cell.lines().skip(1).any(is_row) && !is_closed(cell)) {
-            let own = text[begin..].lines().next().unwrap_or_default();
-            (written, end) = (own.split(separator).map(str::to_owned).collect(), text.len().min(begin + own.len() + 1));
-            (reader, start) = (builder.from_reader(&text.as_bytes()[end..]), end);
-        }
-        let cells: Vec<String> = written.iter().map(|cell| bare(&without_feedback(cell))).collect();
-        // A line of dashes counts as empty.
-        if cells.iter().any(|cell| cell.contains(char::is_alphanumeric)) {
-            let links = (0..cells.len()).filter(|column| has_link(&cells[*column])).collect();
-            records.push(Record { line: line + begin - at, span: begin..end, written, cells, links });
-        }
-        line += text[at..end].matches('\n').count();
-        at = end;
-    }
-    records
-}
-
-/// A cell without spaces around it. After a space, the library leaves quotes as they stand.
-fn bare(cell: &str) -> String {
-    let cell = cell.trim();
-    cell.strip_prefix('"').and_then(|it| it.strip_suffix('"')).unwrap_or(cell).to_owned()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::grade::links::has_link;
 
     fn columns<'a>(names: &'a [String], link: Option<&'a str>) -> Columns<'a> {
-        Columns { names, link, written: Vec::new(), needs_links: true }
+        Columns { names, link, file: None, written: Vec::new(), needs_links: true }
     }
 
     /// Names, and whether each has a link. `@` in the table stands for one.

@@ -58,10 +58,10 @@ pub(crate) fn explain<'a>(
             let (code, millions) = (busy().map_or_else(|| told!("it", "它"), |it| it.describe()), fuel / 1_000_000);
             told!(
                 [code],
-                "never gives control back: {code} seems to loop. If it only has much to compute, raise --instruction-limit \
-                 (`instruction-limit` in a scenario), which is {millions} million",
-                "始终不交还控制权：{code}似乎陷入了死循环。如果它只是计算量大，请调高 --instruction-limit\
-                 （场景中为 `instruction-limit`），当前为 {millions} 百万"
+                "never gives control back: {code} seems to loop. Check that each of its loops ends, or spread long work \
+                 over several timers. A step may take {millions} million instructions. Outside a lab, --instruction-limit raises that",
+                "始终不交还控制权：{code}似乎陷入了死循环。请检查每个循环都会结束，或把耗时的工作分到多个定时器里。\
+                 每一步最多执行 {millions} 百万条指令。在实验之外，可用 --instruction-limit 调高"
             )
         }
         _ => what_happened(reason),
