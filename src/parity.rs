@@ -48,7 +48,9 @@ mod tests {
 
     #[test]
     fn every_run_has_the_hash_it_has_everywhere() {
-        let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
+        // The package in the root has this test, too.
+        let mut folders = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).ancestors();
+        let root = folders.find(|it| it.join("Trunk.toml").exists()).expect("the test runs in a checkout");
         let written = gallery::entries().map(|entry| entry.full_name());
         let names = written.chain((0..GENERATED).map(|seed| format!("generated {seed}")));
         let plain = names.map(|name| format!("{name}: {}", hashes(&name, None).expect(&name)));

@@ -20,7 +20,7 @@ pub struct EventId(pub u32);
 pub struct MsgId(pub u32);
 
 /// A stable name for a message: the `nth` one (from 0) that `from` sent to `to`, and which copy of it. Unlike a
-/// [`MsgId`], it stays the same when an unrelated part of the run changes.
+/// [`MsgId`], it stays the same when messages on other links come or go.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct MsgName {
     /// The sender.

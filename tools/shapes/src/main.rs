@@ -1,4 +1,4 @@
-//! Compares the shapes of the crates' public items with those of the latest release (docs/architecture.md, "Releases").
+//! Compares the shapes of the crates' public items with those of the latest release (docs/recipes.md, "Releases").
 
 mod describe;
 mod names;
@@ -77,7 +77,7 @@ fn compatible_shapes(workspace: &Path, released: &Shapes) -> Result<Shapes, Fail
     }
     Err(format!(
         "These changes break programs that use the release.\n\n{}\n=> Undo all {}, and add beside what is there. \
-         See \"Releases\" in docs/architecture.md, also if one seems harmless.",
+         See \"Releases\" in docs/recipes.md, also if one seems harmless.",
         breaks.join("\n"),
         breaks.len()
     ))

@@ -71,13 +71,9 @@ pub enum Engine {
 const EXCLUDED: [&str; 6] =
     ["netsplit", "netsplit-host", "netsplit-interpreter", "token", "netsplit-page", "netsplit-twin"];
 
-/// Starts a program of tests so that it prints the time of each, which libtest offers only to a nightly toolchain. Given to
-/// Cargo, the variable would make it compile everything again.
-const TIMED: &str = r#"--config=target.'cfg(unix)'.runner=['sh', '-c', 'RUSTC_BOOTSTRAP=1 exec "$0" "$@" -Zunstable-options --report-time']"#;
-
 /// `cargo test` for all crates.
 pub fn cargo_test(project: &Project, engine: Engine) -> Command {
-    let mut command = project.command("cargo", &["test", "--no-fail-fast", TIMED, "--workspace"]);
+    let mut command = project.command("cargo", &["test", "--no-fail-fast", "--workspace"]);
     command.args(EXCLUDED.map(|name| format!("--exclude={name}")));
     if engine == Engine::Interpreter {
         command.arg("--no-default-features");
@@ -87,7 +83,7 @@ pub fn cargo_test(project: &Project, engine: Engine) -> Command {
 
 /// `cargo test` for some packages, without wasmtime. It shares what it compiles with [`cargo_test`].
 pub fn cargo_test_of(project: &Project, packages: impl IntoIterator<Item = impl Display>) -> Command {
-    let mut command = project.command("cargo", &["test", "--no-fail-fast", TIMED, "--no-default-features"]);
+    let mut command = project.command("cargo", &["test", "--no-fail-fast", "--no-default-features"]);
     command.arg("--package=workspace-hack").args(packages.into_iter().map(|name| format!("--package={name}")));
     command
 }

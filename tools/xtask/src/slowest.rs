@@ -1,4 +1,4 @@
-//! The slowest tests of a run, read from what their runners print.
+//! The slowest tests of a run, read from what Node's runner prints. Rust's prints times only on a nightly toolchain.
 
 use std::cmp::Reverse;
 use std::time::Duration;
@@ -18,19 +18,12 @@ pub struct Timed {
 pub fn slowest(outputs: &[(&'static str, String)]) -> Vec<Timed> {
     let mut all = Vec::new();
     for (step, output) in outputs {
-        let tests = output.lines().filter_map(|line| libtest(line).or_else(|| node(line)));
+        let tests = output.lines().filter_map(node);
         all.extend(tests.map(|(test, elapsed)| Timed { elapsed, step, test: test.to_owned() }));
     }
     all.sort_by_key(|timed| Reverse(timed.elapsed));
     all.truncate(SHOWN);
     all
-}
-
-/// `test ratio::is_exact ... ok <1.250s>`.
-fn libtest(line: &str) -> Option<(&str, Duration)> {
-    let (name, result) = line.strip_prefix("test ")?.split_once(" ... ")?;
-    let seconds = result.split_once('<')?.1.strip_suffix("s>")?.parse().ok()?;
-    Some((name, Duration::try_from_secs_f64(seconds).ok()?))
 }
 
 /// `✔ a link opens (1250.5ms)`. Indented lines are parts of a test, whose own line has their time as well.
@@ -45,11 +38,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_tests_of_both_runners_are_ranked_together() {
-        let native = "test a::quick ... ok <0.250s>\ntest a::slow ... FAILED <9.000s>\ntest a::not ... ignored\n";
+    fn the_tests_of_all_steps_are_ranked_together() {
+        let manual = "✔ quick (250ms)\n✔ slow (9000ms)\n";
         let page = "  ✔ a part (1000ms)\n✔ it opens (en) (1500ms)\nℹ duration_ms 90000\n";
-        let ranked = slowest(&[("native", native.to_owned()), ("page", page.to_owned())]);
+        let ranked = slowest(&[("manual", manual.to_owned()), ("page", page.to_owned())]);
         let ranked: Vec<_> = ranked.iter().map(|it| (it.elapsed.as_millis(), it.step, it.test.as_str())).collect();
-        assert_eq!(ranked, [(9000, "native", "a::slow"), (1500, "page", "it opens (en)"), (250, "native", "a::quick")]);
+        assert_eq!(ranked, [(9000, "manual", "slow"), (1500, "page", "it opens (en)"), (250, "manual", "quick")]);
     }
 }
