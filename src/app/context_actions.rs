@@ -12,7 +12,7 @@ use netsplit_query::words::Misspelt;
 use netsplit_scenario::edit::Change;
 use netsplit_scenario::internal::faults::{self, Fault};
 use netsplit_scenario::names::handlers;
-use netsplit_scenario::{Problem, Selection, Tree, form, gallery};
+use netsplit_scenario::{Problem, Selection, Tree, form};
 use netsplit_sim::internal::Decoded;
 use netsplit_sim::time::NotASpan;
 use netsplit_sim::{Condition, Intervention, Manner, MsgName, NodeId, Prominence, Ratio, Span, Target};

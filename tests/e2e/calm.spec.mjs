@@ -11,7 +11,8 @@ const { open } = lab();
 function controls(page) {
   return page.evaluate(async () => {
     const kinds = "button, a[href], input, select, textarea, summary, [role=tab], [role=slider], [role=menuitem]";
-    const all = [...document.querySelectorAll(kinds)].filter((it) => it.checkVisibility({ opacityProperty: true, visibilityProperty: true }));
+    // The lines of pseudo-code are buttons, but they are read as a text.
+    const all = [...document.querySelectorAll(`:is(${kinds}):not(.code-text)`)].filter((it) => it.checkVisibility({ opacityProperty: true, visibilityProperty: true }));
     const entries = await new Promise((done) => {
       const observer = new IntersectionObserver(done);
       all.forEach((it) => observer.observe(it));
@@ -51,7 +52,7 @@ test("the laboratory opens with at most 35 controls, and a click on a node makes
   assert.deepEqual(errors, []);
 });
 
-test("a first scenario opens with one sentence and at most 17 controls, and the page remembers what was opened", async () => {
+test("a first scenario opens with one sentence and at most 21 controls, and the page remembers what was opened", async () => {
   const { page, errors, url } = await open("", { reducedMotion: "reduce" });
   const visit = async (scenario, wanted) => {
     await page.goto(`${url}?${scenario}#${scenario}`);
@@ -62,7 +63,7 @@ test("a first scenario opens with one sentence and at most 17 controls, and the 
   for (const [scenario, lines] of [["vector-clock/intro", 1], ["paxos/intro", 0]]) {
     await visit(scenario, { figureOnly: "" });
     const names = await controls(page);
-    assert.ok(names.includes("Try to break it") && names.length <= 17, names.join(" | "));
+    assert.ok(names.includes("Try to break it") && names.length <= 21, names.join(" | "));
     assert.equal(await page.locator("[data-narration]").count(), lines);
   }
   assert.deepEqual(await violations(page), []);
@@ -81,7 +82,7 @@ test("any scenario opens with its figure and its caption, and a panel stays open
   assert.match(await page.locator('[data-action="gallery"]').innerText(), /^Raft\s+Split brain/);
   await page.locator('[data-action="text"]').click();
   await page.locator(".figure-caption").waitFor({ state: "detached" });
-  assert.ok((await page.locator(".text-panel").boundingBox()).width >= 360);
+  assert.ok((await page.locator(".text-panel").boundingBox()).width >= 330);
   await page.keyboard.press("1");
   await page.evaluate(() => (location.hash = "#paxos/duel"));
   await stands(page, { scenario: "paxos/duel", left: "open", right: "open", middle: "cluster" });

@@ -45,7 +45,7 @@ test("a reload and Back lead to the front page again, which counts what there is
     await page.keyboard.press("Escape");
   }
   await page.evaluate(() => (location.hash = "#paxos/calm"));
-  await stands(page, { scenario: "paxos/calm", left: "open", middle: "both", welcome: undefined });
+  await stands(page, { scenario: "paxos/calm", figureOnly: "", welcome: undefined });
   await page.goBack();
   await step(page, 1);
   assert.deepEqual(errors, []);

@@ -191,7 +191,7 @@ test("two quorums are picked by keyboard or in the picture, and share an honest 
 
 test("a request that fails stays in the address, until the reader does something else", async () => {
   for (const fragment of ["#lesson/split-brain", "#paxos/clam"]) {
-    const { page, url } = await open(fragment, { block: "**/lessons/*" });
+    const { page, url } = await open(fragment, { block: "**/lessons/*", panels: true });
     await page.locator("[data-trouble]").waitFor();
     await page.keyboard.press("["); // Folding a panel writes the address at once.
     await stands(page, { left: "folded" });
@@ -246,6 +246,6 @@ test("a lesson that was left gives the run free, and one that was finished is ti
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: "Explore this run freely" }).click();
   await panel(page).waitFor({ state: "detached" });
-  await page.locator("#text-page").waitFor();
+  await page.locator(".figure-caption").waitFor();
   assert.deepEqual(errors, []);
 });

@@ -81,9 +81,11 @@ async function isInView(page, index) {
   return step.y >= body.y && step.y + step.height <= body.y + body.height + 1;
 }
 
-test("Figure 8 opens at its first step, marks its triggers, and shows the moment of the failure", async () => {
+test("Figure 8 opens at its decisive step, marks its triggers, and shows the moment of the failure", async () => {
   const { page } = await failed(FIGURE_8, LAPTOP);
-  await becomes(() => isInView(page, 0), true);
+  const decisive = await page.locator('.story-steps [role="option"]').evaluateAll((all) => all.findIndex((it) => it.ariaLabel.includes("decisive")));
+  assert.ok(decisive > 20, `${decisive}`);
+  await becomes(() => isInView(page, decisive), true);
   await isAt(page, -1);
   assert.match(await headline(page), /failure/);
   assert.equal(await page.locator(".seq-trigger").first().textContent(), "trigger");

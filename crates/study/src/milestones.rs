@@ -353,13 +353,6 @@ mod tests {
     }
 
     #[test]
-    fn dump() {
-        for entry in gallery::entries() {
-            println!("{}: {}", entry.full_name(), labels(&entry.full_name()).join(" | "));
-        }
-    }
-
-    #[test]
     fn every_scenario_has_a_few() {
         for entry in gallery::entries().filter(|entry| !entry.full_name().ends_with("/sandbox")) {
             assert!((1..=9).contains(&labels(&entry.full_name()).len()), "{}", entry.full_name());

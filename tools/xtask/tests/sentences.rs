@@ -15,6 +15,7 @@ const EXCEPTIONS: &[(&str, &str)] = &[
     ("picture/labels.rs", "label.en == word.en"),
     // The same words are not shown twice.
     ("lesson/direction.rs", "contains(&place.en"),
+    ("study/src/milestones.rs", "last.label != label"),
     ("cluster/typeset/mod.rs", "row.label.en == what"),
     ("draw/requests.rs", "*note == row.label"),
     ("pipeline/arrows.rs", "it.label == *label"),
@@ -25,6 +26,7 @@ const EXCEPTIONS: &[(&str, &str)] = &[
     ("cluster/tally.rs", "it.label != row.label"),
     // The length of a description, whatever it says.
     ("picture/telling.rs", "line.en.split(' ').count()"),
+    ("why/failure.rs", "fact.text.chars().count()"),
     // A released card holds a Lamport clock as digits.
     ("study/src/picture/mod.rs", "number.en.parse()"),
     // `line_of_mistake` is released, and is given nothing but the sentence.
