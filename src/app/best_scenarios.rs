@@ -6,14 +6,14 @@ use netsplit_scenario::gallery::{self, Entry};
 const BEST: &str = "
 raft: calm leader-crash minority-partition vote-not-durable figure-8-rule-off
 raft-kv: cut-off-stale cut-off-read-index lost-answers-no-sessions lost-answers lease-under-drift
-ping: slow-or-gone crossing wrong-asker
+ping: crossing wrong-asker
 lamport-clock: figure-1 total-order no-max-on-receive no-tick-on-send
 gossip: push pull split-town dies-out
 vector-clock: concurrent hearsay lost-and-late no-merge
 two-phase-commit: one-no blocked told-by-a-peer vote-not-forced
 three-phase-commit: calm coordinator-crash partition no-pre-commit-ack
 failure-detector: crash slow-or-dead jitter-timeout jitter-phi
-causal-broadcast: answer-overtakes no-order-needed cut-off deliver-on-receipt
+causal-broadcast: answer-overtakes no-order-needed deliver-on-receipt
 bully: worst-case comeback slow-is-dead two-sides
 chandy-lamport: on-its-way never-was channel-dropped not-fifo
 routing: cut-link counting-to-infinity split-horizon three-routers link-state
@@ -26,9 +26,9 @@ paxos: calm taken-over outvoted duel own-value
 multi-paxos: calm leader-crash same-slot cut-off-leader
 ben-or: unanimous crash half-and-half decides-at-f
 abd: minority-down half-written no-write-back no-majority
-crdt: offline add-wins non-idempotent-merge no-tombstone
-pbft: calm silent-primary equivocating-primary false-replier one-too-few
-sharded-kv: join leave fallback modulo-placement
+crdt: offline add-wins non-idempotent-merge
+pbft: calm conflicting-voter equivocating-primary one-too-few
+sharded-kv: join leave fallback
 quorum-kv: stale-at-one refused-at-quorum siblings read-repair not-linearizable
 causal-kv: photo-first no-dependency-check site-alone not-sequential
 region-kv: split store-lost driver-gone write-skew
@@ -37,7 +37,7 @@ load-balancer: slow-server-in-turn slow-server metastable retry-budget circuit-b
 mutual-exclusion: ricart-agrawala token-ring tie-deadlock duplicate-token
 primary-backup: calm async-failover replica-lag two-primaries
 kafka-replication: calm acks-one unclean-election truncate-to-watermark
-chain-replication: calm repair removed-tail gap
+chain-replication: calm repair removed-tail
 spanner: calm no-commit-wait clock-outside-bound no-safe-time
 chord: calm fingers join-without-list one-founder
 cache: stale-set stampede leases lost-invalidation

@@ -246,6 +246,6 @@ test("a lesson that was left gives the run free, and one that was finished is ti
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: "Explore this run freely" }).click();
   await panel(page).waitFor({ state: "detached" });
-  await page.locator(".figure-caption").waitFor();
+  await stands(page, { figureOnly: "" });
   assert.deepEqual(errors, []);
 });

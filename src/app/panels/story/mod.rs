@@ -23,6 +23,7 @@ use yew::prelude::*;
 
 pub(super) const STORY: Words = words("Story", "经过");
 const FAILS: Words = words("This run fails.", "这次运行出错了。");
+const THE_BUG: Words = words("The bug: ", "缺陷：");
 const CLOSE: Words = words("Close the story", "收起故障经过");
 const PLAY: Words = words("Play the steps", "逐步播放");
 const STOP: Words = words("Stop the steps", "停止播放");
@@ -49,6 +50,8 @@ pub(super) fn story(app: &App) -> Html {
         None => language.pick(word::one_broken(name)),
     };
     let cause = sequence.map(|it| it.say(&it.story.cause)).filter(|cause| !cause.is_empty());
+    // Alone, the bug's sentence would read as a rule of the protocol.
+    let has_bug = why.story().is_some_and(|story| story.bug.is_some());
     let (sign, play) = if why.autoplay.is_some() { (Icon::Pause, STOP) } else { (Icon::Play, PLAY) };
     let nodes: BTreeSet<_> = why.story().iter().flat_map(|it| &it.steps).filter_map(|step| step.node).collect();
     let lanes = if why.story().is_some() && nodes.len() <= FEW_LANES { "few" } else { "many" };
@@ -60,7 +63,7 @@ pub(super) fn story(app: &App) -> Html {
                     <h2>{ title }</h2>
                     <code class="large-only">{ for sequence.map(Sequence::values) }</code>
                     { for assumptions::excuse(app) }
-                    if let Some(cause) = cause { <p data-story-cause="">{ cause }</p> }
+                    if let Some(cause) = cause { <p>if has_bug { { language.of(THE_BUG) } }<span data-story-cause="">{ cause }</span></p> }
                 </div>
                 <div class="story-actions">
                     if why.events().len() > 1 { { button(Some(sign), language.of(play), act(app, story::play)) } }

@@ -66,11 +66,11 @@ pub(super) fn lay_out(panel: &Panel, boxes: &Boxes, behind_marks: usize, setting
     {
         let name = setting.name(node);
         let mut note = setting.lang.pick(told!(
-            "Each sends to all; only what {name} hears is drawn",
-            "节点两两互发，只画出发给 {name} 的箭头"
+            "Where all send to all, only what {name} hears is drawn",
+            "两两互发的阶段只画出发给 {name} 的箭头"
         ));
         if Font::SmallStrong.width(&note) >= panel.area.size.x {
-            note = setting.lang.pick(told!("Only arrows to {name}", "只画发给 {name} 的箭头"));
+            note = setting.lang.pick(told!("Some arrows are left out", "略去了部分箭头"));
         }
         let places = [0.5, 1.2].map(|up| panel.area.at(0.5, 1.0).minus(point(0.0, up * BAND)));
         write(&note, Colour::Muted, places, panel.area, scene);

@@ -61,8 +61,10 @@ pub(super) fn add(lanes: &[LaneLayout], labels: &mut Labels, shapes: &mut Vec<Sh
         }
     }
 
-    for (word, side) in [(words("↑ clock ahead", "↑ 时钟偏快"), -1.0), (words("↓ clock behind", "↓ 时钟偏慢"), 1.0)]
-    {
+    for (word, side) in [
+        (words("↑ ahead, not to scale", "↑ 偏快，未按比例"), -1.0),
+        (words("↓ behind, not to scale", "↓ 偏慢，未按比例"), 1.0),
+    ] {
         let at = point(left + 6.0, zero + side * 0.8 * reach);
         let label = Shape::text(setting.lang.of(word).to_owned(), at, Align::Start, Font::Name, Colour::Muted);
         let Some(rect) = label.label_rect() else { continue };
