@@ -87,8 +87,12 @@ test("console.log is output in a lab, but fails a test and a lab of an earlier r
   const { page, errors } = await open("#lab/echo", LAPTOP);
   await setCode(page, LOGS);
   await page.getByText("The test in the picture passes.").waitFor();
-  await gutter(page, 2);
-  await page.locator(".output-line samp", { hasText: "asked" }).first().waitFor();
+  // The lines that ran come from a second replay, after the verdict.
+  await becomes(async () => {
+    await gutter(page, 2);
+    await page.waitForTimeout(500);
+    return page.locator(".output-line samp", { hasText: "asked" }).count();
+  }, (count) => count > 0);
   await becomes(() => page.getByText(/Maelstrom would refuse/).count(), 1);
   assert.deepEqual(errors, []);
 });
