@@ -10,7 +10,7 @@ use yew::prelude::*;
 const FOLDED: usize = 12;
 const MOST: usize = 200;
 /// The variable in which a node keeps its log.
-const LOG: &str = "log";
+const LOG_VARIABLE: &str = "log";
 
 /// A value and, if it is known, what it was before; with somebody to ask why, if it is a state.
 pub(crate) fn tree(now: &Value, before: Option<&Value>, asking: Option<&WhyButton>) -> Html {
@@ -34,7 +34,7 @@ pub(crate) fn tree_with_logs(now: &Value, before: Option<&Value>, asking: Option
 
 /// The index of the first entry of a list, if it is a log.
 fn first_index(name: &str, list: &Value, card: &[Row]) -> Option<usize> {
-    let log = card.iter().find(|row| row.kind == RowKind::Log).filter(|_| name == LOG)?;
+    let log = card.iter().find(|row| row.kind == RowKind::Log).filter(|_| name == LOG_VARIABLE)?;
     (log.more as usize + log.items.len() + 1).checked_sub(list.as_array()?.len())
 }
 

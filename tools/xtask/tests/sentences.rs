@@ -26,7 +26,7 @@ const EXCEPTIONS: &[(&str, &str)] = &[
     ("cluster/tally.rs", "it.label != row.label"),
     // The length of a description, whatever it says.
     ("picture/telling.rs", "line.en.split(' ').count()"),
-    ("why/failure.rs", "fact.text.chars().count()"),
+    ("study/src/why/failure.rs", "fact.text.chars().count()"),
     // A released card holds a Lamport clock as digits.
     ("study/src/picture/mod.rs", "number.en.parse()"),
     // `line_of_mistake` is released, and is given nothing but the sentence.
