@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { becomes, changed, faster, lab, remarked, run, stands, stop, useTool, seed } from "./lab.mjs";
+import { becomes, changed, faster, lab, picture, remarked, run, stands, stop, useTool, seed } from "./lab.mjs";
 
 const { open } = lab();
 const PHONE = { viewport: { width: 390, height: 844 } };
@@ -47,7 +47,10 @@ async function drag(page, from, to) {
 async function put(page, name, across, down) {
   const box = await page.locator("#cluster").boundingBox();
   const at = (x, y) => ({ x: box.x + box.width * x, y: box.y + box.height * y });
-  const grid = [0.1, 0.3, 0.5, 0.7, 0.9].flatMap((y, _, shares) => shares.map((x) => [x, y]));
+  // The rows are closer together than a card is high.
+  const rows = Math.ceil(box.height / 30);
+  const grid = [0.1, 0.3, 0.5, 0.7, 0.9].flatMap((x) => Array.from({ length: rows }, (_, row) => [x, (row + 0.5) / rows]));
+  await picture(page, page.locator("#cluster"));
   const away = ([x, y]) => Math.hypot(x - across, y - down);
   for (const from of grid.sort((one, other) => away(one) - away(other)).map(([x, y]) => at(x, y))) {
     if ((await found(page, from.x, from.y)) !== name) continue;
