@@ -8,9 +8,7 @@ pub mod figure_16;
 pub mod figures;
 pub mod histories;
 pub mod load;
-pub mod model;
 pub mod plot;
-pub mod raft_core;
 pub mod regions;
 
 use std::time::Instant;

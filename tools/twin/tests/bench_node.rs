@@ -3,7 +3,7 @@
 
 #![cfg(target_arch = "wasm32")]
 
-#[path = "../../bench/src/raft_core.rs"]
+#[path = "../../bench/peers/src/raft_core.rs"]
 mod raft_core;
 
 use wasm_bindgen::prelude::*;

@@ -28,13 +28,13 @@ cargo xtask test [WORD] [--quick | --all | --long] [--only STEP]... [--skip STEP
                  runs the tests in its own folder. With --only, filter the tests of that step instead
     --quick      check the format, too, and run the native tests even if they have passed
     --all        also the slow native tests, those with wasmtime and in WebAssembly, and those of the page
-    --long       everything: also the last seven steps, the tests that try thousands of runs, and every case where
+    --long       everything: also the last eight steps, the tests that try thousands of runs, and every case where
                  the others take a sample. To run it in parts, name steps with --only, or stop it and start it again
     --only STEP  run this step, of any tier or of lint
     --again      run also what has passed on the same inputs
     Steps: native, slow, page-native, wasmtime, go-programs, python-programs, mermaid, wasm-node, wasm-browser, page,
-    page-command, page-engines, manual, firefox, webkit, labs, twin, own-protocol, libraries, page-released, size,
-    bench
+    page-command, page-engines, manual, firefox, webkit, labs, twin, own-protocol, libraries, without-xtask,
+    page-released, size, bench
 
 cargo xtask lint [--only STEP]... [--skip STEP]... [--again]
     Runs the formatters and linters, and compares the public items with those of the latest release. The options are

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::process::ExitCode;
 
-use crate::project::Project;
+use crate::project::{OWN_BENCHES, PEER_BENCHES, Project};
 use crate::wasm_tests::{self, Place};
 use crate::{Failure, bugs, histories, process, program_speed, promises, raft_core, report, search, wasm_speed};
 
@@ -18,8 +18,8 @@ struct Bench {
 enum Runs {
     /// A command, run in the checkout.
     Command(&'static [&'static str]),
-    /// A program of tools/bench, which is a workspace of its own.
-    Program(&'static str),
+    /// A program, by its manifest and its name.
+    Program(&'static str, &'static str),
     /// The measurements of a test file, in a browser.
     InBrowser(&'static str),
 }
@@ -29,49 +29,53 @@ const BENCHES: &[Bench] = &[
     Bench {
         name: "engine",
         about: "events a second against a bare heap and anysystem (needs a Python interpreter)",
-        runs: Runs::Program("engine"),
+        runs: Runs::Program(PEER_BENCHES, "engine"),
     },
     Bench {
         name: "raft",
         about: "events a second of Raft, raft-kv and region-kv under client load",
-        runs: Runs::Program("raft"),
+        runs: Runs::Program(OWN_BENCHES, "raft"),
     },
     Bench {
         name: "script",
         about: "events a second of protocols that are written as scripts",
-        runs: Runs::Program("script"),
+        runs: Runs::Program(OWN_BENCHES, "script"),
     },
     Bench {
         name: "figure-16",
         about: "how long a cluster is without a leader; kept in docs/figure-16.md and docs/figures",
-        runs: Runs::Program("figure-16"),
+        runs: Runs::Program(OWN_BENCHES, "figure-16"),
     },
     Bench {
         name: "crowd",
         about: "events a second of gossip and membership with 1,000 nodes",
-        runs: Runs::Program("crowd"),
+        runs: Runs::Program(OWN_BENCHES, "crowd"),
     },
     Bench {
         name: "transactions",
         about: "transactions and causes judged, thousand a second",
-        runs: Runs::Program("transactions"),
+        runs: Runs::Program(OWN_BENCHES, "transactions"),
     },
     Bench {
         name: "branches",
         about: "memory of 100 branches of a 100,000-event run, and the time to go from one to another",
-        runs: Runs::Program("branches"),
+        runs: Runs::Program(OWN_BENCHES, "branches"),
     },
     Bench {
         name: "shiviz",
         about: "milliseconds to import logs for ShiViz of up to 100,000 events",
-        runs: Runs::Program("shiviz"),
+        runs: Runs::Program(OWN_BENCHES, "shiviz"),
     },
     Bench {
         name: "find",
         about: "milliseconds to find conditions and patterns in a run of 100,000 events",
-        runs: Runs::Program("find"),
+        runs: Runs::Program(OWN_BENCHES, "find"),
     },
-    Bench { name: "search", about: "exhaustive exploration against stateright", runs: Runs::Program("search") },
+    Bench {
+        name: "search",
+        about: "exhaustive exploration against stateright",
+        runs: Runs::Program(PEER_BENCHES, "search"),
+    },
     Bench {
         name: "jump",
         about: "any moment of a 100,000-event run, in Chromium",
@@ -137,8 +141,7 @@ fn run(project: &Project, bench: &Bench) -> Result<bool, Failure> {
     let mut command = match &bench.runs {
         Runs::Command([program, args @ ..]) => project.command(program, args),
         Runs::Command([]) => return Err(format!("the benchmark {} has no command", bench.name)),
-        Runs::Program(name) => {
-            let manifest = "tools/bench/Cargo.toml";
+        Runs::Program(manifest, name) => {
             project.command("cargo", &["run", "--release", "--manifest-path", manifest, "--bin", name])
         }
         Runs::InBrowser(test) => wasm_tests::bench(project, Place::Browser, "netsplit", test),

@@ -68,8 +68,8 @@ pub enum Engine {
 }
 
 /// Packages without native tests, and three whose tests are steps of their own, because they take long to build.
-const EXCLUDED: [&str; 6] =
-    ["netsplit", "netsplit-host", "netsplit-interpreter", "token", "netsplit-page", "netsplit-twin"];
+const EXCLUDED: [&str; 7] =
+    ["netsplit", "netsplit-bench", "netsplit-host", "netsplit-interpreter", "token", "netsplit-page", "netsplit-twin"];
 
 /// `cargo test` for all crates.
 pub fn cargo_test(project: &Project, engine: Engine) -> Command {

@@ -1,7 +1,7 @@
 //! `cargo xtask bench histories`: how long it takes to judge histories natively and as wasm in Node, beside Porcupine.
 
 use crate::Failure;
-use crate::project::Project;
+use crate::project::{OWN_BENCHES, Project};
 use crate::wasm_speed::{figures, natively, output, twins_in_node};
 
 /// What `cargo xtask bench` calls it.
@@ -10,7 +10,7 @@ pub const NAME: &str = "histories";
 pub const ABOUT: &str = "milliseconds to judge histories, natively and in Node (at most twice as long), and by Porcupine if \
                          PORCUPINE says where a checkout of it is (ours at most half)";
 
-const NATIVE: [&str; 8] = natively("histories");
+const NATIVE: [&str; 8] = natively(OWN_BENCHES, "histories");
 const UNIT: &str = " milliseconds";
 /// How much longer wasm may take.
 const MOST: f64 = 2.0;

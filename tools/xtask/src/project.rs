@@ -6,6 +6,11 @@ use std::process::Command;
 
 use crate::Failure;
 
+/// The manifest of the benchmarks in our workspace, which every lint compiles.
+pub const OWN_BENCHES: &str = "tools/bench/Cargo.toml";
+/// The manifest of those that link a peer. They are a workspace of their own.
+pub const PEER_BENCHES: &str = "tools/bench/peers/Cargo.toml";
+
 /// The checkout that this xtask was built from.
 #[derive(Clone)]
 pub struct Project {

@@ -1,7 +1,7 @@
 //! `cargo xtask bench raft-core`: Raft without the engine beside raft-rs, natively and as wasm in Node.
 
 use crate::Failure;
-use crate::project::Project;
+use crate::project::{PEER_BENCHES, Project};
 use crate::wasm_speed::{figures, natively, output, twins_in_node};
 
 /// What `cargo xtask bench` calls it.
@@ -10,7 +10,7 @@ pub const NAME: &str = "raft-core";
 pub const ABOUT: &str =
     "million commits a second of Raft alone, against raft-rs (at least as many), natively and in Node";
 
-const NATIVE: [&str; 8] = natively("raft-core");
+const NATIVE: [&str; 8] = natively(PEER_BENCHES, "raft-core");
 const UNIT: &str = " million commits a second";
 
 /// Who is measured against all others of the same case.

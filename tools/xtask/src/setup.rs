@@ -18,6 +18,8 @@ pub enum Need {
     /// wasm-bindgen and its test runner, of the very version in Cargo.lock.
     WasmBindgen,
     Trunk,
+    /// Any version, with the `chromedriver` that its tests in a browser need.
+    WasmPack,
     /// Chromium or Chrome.
     Browser,
     /// Node.js alone. Nothing installs it for this need, so nothing asks for `sudo`.
@@ -41,7 +43,7 @@ impl Need {
     /// Whether what needs it is left out where it is missing. CI must have every linter, or it would pass without looking.
     pub fn is_optional(self, in_ci: bool) -> bool {
         match self {
-            Need::Firefox | Need::WebKit | Need::Python => true,
+            Need::Firefox | Need::WebKit | Need::Python | Need::WasmPack => true,
             Need::Actionlint | Need::Go | Need::Ruff => !in_ci,
             Need::WasmTarget
             | Need::WasiTarget
@@ -82,6 +84,10 @@ pub fn ensure(project: &Project, need: Need) -> Result<(), Failure> {
             tools::ensure(project, &tools::WASM_BINDGEN, &version)
         }
         Need::Trunk => tools::ensure(project, &tools::TRUNK, tools::TRUNK_VERSION),
+        Need::WasmPack => {
+            tools::ensure_extra(project, &tools::WASM_PACK)?;
+            system::find(project, &system::CHROMEDRIVER)
+        }
         Need::Browser => system::find_browser(project),
         Need::Firefox => system::find(project, &system::FIREFOX),
         Need::Actionlint => tools::ensure_extra(project, &tools::ACTIONLINT),

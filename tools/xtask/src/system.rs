@@ -44,6 +44,13 @@ const HEADLESS_SHELL: Program = Program {
     apt: &["chromium-headless-shell", "fonts-liberation"],
     brew: &[],
 };
+pub const CHROMEDRIVER: Program = Program {
+    what: "ChromeDriver",
+    names: &["chromedriver"],
+    places: &[],
+    apt: &["chromium-driver"],
+    brew: &["chromedriver"],
+};
 pub const NODE: Program = Program { what: "Node.js", names: &["node"], places: &[], apt: &["nodejs"], brew: &["node"] };
 pub const NPM: Program = Program { what: "npm", names: &["npm"], places: &[], apt: &["npm"], brew: &["node"] };
 pub const PYTHON: Program =

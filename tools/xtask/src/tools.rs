@@ -48,7 +48,7 @@ pub const TRUNK: Tool = Tool {
 /// The newest that the compiler in rust-toolchain.toml builds.
 pub const TRUNK_VERSION: &str = "0.21.14";
 
-/// A tool for another language. Only CI needs it, and installs it, from conda-forge.
+/// A tool that few steps use. Only CI needs it, and installs it, from conda-forge.
 pub struct Extra {
     what: &'static str,
     /// Its name and version in conda-forge.
@@ -70,6 +70,12 @@ pub const RUFF: Extra = Extra {
     // It runs without the Python that its package asks for, which would hide the machine's own.
     flags: &["--no-deps"],
     is_there: |project| project.which("ruff").is_some(),
+};
+pub const WASM_PACK: Extra = Extra {
+    what: "wasm-pack",
+    package: ("wasm-pack", "0.14.0"),
+    flags: &[],
+    is_there: |project| project.which("wasm-pack").is_some(),
 };
 pub const ACTIONLINT: Extra = Extra {
     what: "actionlint",
@@ -93,6 +99,7 @@ pub fn folders(project: &Project) -> Vec<PathBuf> {
         (TRUNK.krate, TRUNK_VERSION),
         GO.package,
         RUFF.package,
+        WASM_PACK.package,
         ACTIONLINT.package,
     ]
     .map(|(name, version)| project.tool(name, version).join("bin"))

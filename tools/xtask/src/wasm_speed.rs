@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use crate::project::Project;
+use crate::project::{OWN_BENCHES, Project};
 use crate::wasm_tests::{self, Place};
 use crate::{Failure, process};
 
@@ -17,7 +17,7 @@ const LEAST: (f64, f64) = (60.0, 50.0);
 /// is, so the best turn of each counts.
 const TURNS: usize = 3;
 
-const NATIVE: [&str; 8] = natively("native");
+const NATIVE: [&str; 8] = natively(OWN_BENCHES, "native");
 const UNIT: &str = " million events a second";
 
 /// Measures and prints. Says whether both ran and every share is reached.
@@ -54,8 +54,8 @@ fn best(figures: Vec<(&str, f64)>) -> Vec<(&str, f64)> {
 }
 
 /// The command that runs a program of tools/bench.
-pub const fn natively(name: &'static str) -> [&'static str; 8] {
-    ["cargo", "run", "--release", "--quiet", "--manifest-path", "tools/bench/Cargo.toml", "--bin", name]
+pub const fn natively(manifest: &'static str, name: &'static str) -> [&'static str; 8] {
+    ["cargo", "run", "--release", "--quiet", "--manifest-path", manifest, "--bin", name]
 }
 
 /// What a command prints.

@@ -59,7 +59,7 @@ fn packages() -> Vec<PathBuf> {
     let crates = crates().into_iter().map(|package| root().join("crates").join(package));
     let tools = fs::read_dir(root().join("tools")).expect("the tools").flatten().map(|entry| entry.path());
     let folders = crates.flat_map(|folder| [folder.join("tests"), folder]).chain(tools);
-    folders.filter(|folder| folder.join("Cargo.toml").is_file() && !folder.ends_with("tools/bench")).collect()
+    folders.filter(|folder| folder.join("Cargo.toml").is_file()).collect()
 }
 
 /// The catalogue's protocols, by the names of their folders: those that have an `about.rs`.

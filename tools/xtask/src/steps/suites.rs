@@ -3,13 +3,13 @@
 use std::path::Path;
 use std::process::Command;
 
-use super::inputs::{COMPILED, MANUAL, NATIVE, PAGE, WASM};
+use super::inputs::{COMPILED, MANUAL, NATIVE, PAGE, WASM, WITHOUT_XTASK};
 use super::later::{LONG, SLOW};
 use super::lints::clippy;
 use super::{Action, Step};
 use crate::args::TestOptions;
 use crate::builds::{Build, Engine, cargo_test, cargo_test_of, test_page};
-use crate::project::{Project, entries};
+use crate::project::{PEER_BENCHES, Project, entries};
 use crate::setup::Need;
 use crate::tier::Tier;
 use crate::wasm_tests::{self, Place};
@@ -171,6 +171,22 @@ pub const SUITES: &[Step] = &[
     .after(PAGE_AND_COMMAND)
     .in_tier(Tier::Long),
     Step::new(
+        "without-xtask",
+        "`cargo test`, `trunk serve` and `wasm-pack test` work as the manual gives them",
+        WITHOUT_XTASK,
+        Action::Tests(|project, options| Ok(page_tests(project, options, &["without-xtask.mjs"])), counts::node),
+    )
+    .needing(&[
+        Need::WasmTarget,
+        Need::WasiTarget,
+        Need::WasmBindgen,
+        Need::Trunk,
+        Need::WasmPack,
+        Need::Browser,
+        Need::NpmPackages,
+    ])
+    .in_tier(Tier::Long),
+    Step::new(
         "page-released",
         "the released page loads, has the native hashes, and works offline",
         MANUAL,
@@ -184,10 +200,10 @@ pub const SUITES: &[Step] = &[
         .in_tier(Tier::Long),
     Step::new(
         "bench",
-        "the benchmarks compile without warnings",
+        "the benchmarks beside peers compile without warnings",
         COMPILED,
         Action::Lint(|project| {
-            clippy(project, &["--manifest-path", "tools/bench/Cargo.toml", "--target-dir", "target/bench", "--locked"])
+            clippy(project, &["--manifest-path", PEER_BENCHES, "--target-dir", "target/bench", "--locked"])
         }),
     )
     .needing(&[Need::Python])

@@ -1,7 +1,7 @@
 //! Measures commits per second of our Raft without the engine, and of raft-rs. `cargo xtask bench raft-core` compares
 //! the results with those of wasm.
 
-use netsplit_bench::raft_core::figures;
+use netsplit_peers::raft_core::figures;
 use std::time::Instant;
 
 fn main() {
