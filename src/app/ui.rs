@@ -286,7 +286,8 @@ impl Ui {
         ui
     }
 
-    /// Sets the panels up as the person has left them. Until they open one, there is only the figure.
+    /// Sets the panels up as the person has left them. Until they open one, there is only the figure, because texts
+    /// beside a figure compete with it.
     pub fn restore(&mut self) {
         self.left_open = was_open("left", false);
         self.middle = if was_open("diagram", false) { Middle::Both } else { Middle::Cluster };

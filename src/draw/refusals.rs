@@ -1,5 +1,5 @@
-//! Tells refusals from failures, so that only failures are red. Protocols give [`Item::No`] for both. In a message or an
-//! answer it is a refusal, because it is for the checker to say that an answer is wrong.
+//! Tells refusals from failures, so that only failures are red. Protocols give [`Item::No`] for both, as released
+//! programs expect. In a message or an answer it is a refusal, because it is for the checker to say that an answer is wrong.
 
 use netsplit_sim::card::{Item, Row};
 

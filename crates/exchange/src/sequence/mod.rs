@@ -4,6 +4,9 @@
 //! stand beside the columns, and an arrow runs from the step that sends to the step that receives. In a narrow one, each
 //! sentence stands below its step. An arrow would cross the sentences there, so it stays within one row.
 //! So does an arrow whose other end is folded.
+//!
+//! The space-time diagram cannot do this job: Lamport time puts concurrent steps in one row, and neither the command nor a
+//! screen reader can use a canvas.
 
 mod arrows;
 mod columns;

@@ -1,6 +1,7 @@
 //! The world: nodes, the network between them, and the queue of pending events.
 //!
 //! A world is a value. Cloning it is a checkpoint: nodes are shared until one of the two copies changes them.
+//! They are held by `Rc`, because the atomic operations of `Arc` would slow every event. So a sweep has one world per thread.
 
 mod again;
 mod aim;

@@ -4,7 +4,8 @@
 //! Otherwise it lets the step's time pass, so a run that has left the steps still gets their faults at about the same times. An
 //! intervention is made when its time has passed, or sooner if a later step is about to happen.
 //!
-//! A run that is played by hand waits for nothing. There each step is a move.
+//! A run that is played by hand waits for nothing. There each step is a move. Other runs are not followed by hand: that
+//! would make every other message and timer late, whatever the scenario tolerates, and programs read their clocks.
 
 use super::injector::{Injector, LONGEST_WAIT};
 use super::matching::{Matching, Status};
