@@ -18,7 +18,7 @@ fn every_scenario_holds_unless_it_is_there_to_fail() {
         let mut session = open(scenario).unwrap();
         while session.advance(session.scenario().until, u32::MAX) == Progress::Violated {}
         let conclusion = Conclusion::of(&*session);
-        let is_expected = conclusion.to_string().starts_with("fails, as the scenario expects");
-        assert!(is_expected || conclusion.holds() == Some(true) && !is_to_fail, "{}: {conclusion}", entry.full_name());
+        let holds_as_expected = conclusion.holds() == Some(true) && !is_to_fail;
+        assert!(holds_as_expected || conclusion.fails_as_expected(), "{}: {conclusion}", entry.full_name());
     }
 }

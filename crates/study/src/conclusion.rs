@@ -63,7 +63,10 @@ impl Conclusion {
     pub fn given(self, session: &dyn Session, breaches: &[Breach]) -> Conclusion {
         let failed = self.flaws.iter().filter(|(_, flaw)| flaw.is_refutation()).map(|(event, _)| *event).min();
         let is_taken_over = is_taken_over(session.scenario(), session.interventions());
-        let earlier = breaches.iter().filter(|breach| failed.map_or(is_taken_over, |failed| breach.event <= failed));
+        let earlier = breaches.iter().filter(|breach| match failed {
+            Some(failed) => breach.event <= failed,
+            None => is_taken_over || breach.suspends_invariant,
+        });
         let broken: Vec<_> = earlier.map(|breach| (breach.event, breach.sentence(session.names(), None))).collect();
         let may_be_right = is_taken_over && session.scenario().bugs.is_empty() && !self.expected;
         Conclusion { is_excused: may_be_right && self.failure_name().is_some() && !broken.is_empty(), broken, ..self }
@@ -77,6 +80,11 @@ impl Conclusion {
     /// Whether the run has a failure for which the protocol is not blamed, because an assumption was broken first.
     pub fn is_excused(&self) -> bool {
         self.is_excused
+    }
+
+    /// Whether the run fails in the way that its scenario is there to show.
+    pub fn fails_as_expected(&self) -> bool {
+        self.expected && self.holds() == Some(false)
     }
 
     /// What is known of a run without any search, so that it can be shown while the run plays. `promise` is the latest

@@ -30,13 +30,22 @@ impl BuiltIn {
                 not_early: Some(&["acks", "silence", "poll"]),
                 not_late: None,
             },
+            "bully" => BuiltIn { forbidden: &[Pause, Part, Cut, Slow], ..BuiltIn::default() },
             _ => BuiltIn::default(),
         }
     }
 
+    pub fn is_empty(self) -> bool {
+        self.forbidden.is_empty()
+    }
+
+    pub fn forbids(self, kind: FaultKind) -> bool {
+        self.forbidden.contains(&kind)
+    }
+
     /// The scenario with these assumptions in its `[tolerates]`.
     pub fn stated_in(self, scenario: Scenario) -> Scenario {
-        if self.forbidden.is_empty() {
+        if self.is_empty() {
             return scenario;
         }
         let mut tolerance = scenario.tolerates();

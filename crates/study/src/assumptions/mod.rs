@@ -66,20 +66,31 @@ pub struct Breach {
     pub assumption: Assumption,
     /// The move's event.
     pub event: EventId,
+    /// Whether it is a fault after which one of the protocol's invariants is not checked.
+    pub suspends_invariant: bool,
     /// What happens in it, as a clause.
     deed: Bilingual,
 }
 
 /// The assumptions that are broken in all that is recorded, the earliest first. What happens before a person's first move
-/// is the choice of the scenario's author, and does not count.
+/// is the choice of the scenario's author, and does not count, unless it has suspended an invariant of a run that holds.
 pub fn breaches(session: &dyn Session) -> Vec<Breach> {
-    let Some(first) = first_move(session) else { return Vec::new() };
-    let built_in = BuiltIn::of(session.scenario());
-    let scenario = built_in.stated_in(session.scenario().clone());
-    let mut audit = Audit { session, scenario, built_in, first, found: Vec::new() };
+    let Some(first) = first_move(session) else { return suspending_faults(session) };
+    let mut audit = Audit::new(session, first);
     audit.check_faults();
     audit.check_messages();
     audit.check_timers();
+    audit.found
+}
+
+/// The planned faults after which an invariant promises nothing. Without them, a run in which nodes disagree would just "hold".
+fn suspending_faults(session: &dyn Session) -> Vec<Breach> {
+    if BuiltIn::of(session.scenario()).is_empty() || !session.violations().is_empty() {
+        return Vec::new();
+    }
+    let mut audit = Audit::new(session, 0);
+    audit.check_faults();
+    audit.found.retain(|breach| breach.suspends_invariant);
     audit.found
 }
 
@@ -114,13 +125,20 @@ struct Audit<'a> {
     found: Vec<Breach>,
 }
 
-impl Audit<'_> {
+impl<'a> Audit<'a> {
+    fn new(session: &'a dyn Session, first: u32) -> Audit<'a> {
+        let built_in = BuiltIn::of(session.scenario());
+        let scenario = built_in.stated_in(session.scenario().clone());
+        Audit { session, scenario, built_in, first, found: Vec::new() }
+    }
+
     fn note(&mut self, assumption: Assumption, event: EventId, offence: Offence) {
         self.found.retain(|known| known.assumption != assumption || known.event <= event);
         if self.found.iter().all(|known| known.assumption != assumption) {
             let deed = text::deed(self.session, event, offence).unwrap_or_default();
             let place = self.found.partition_point(|known| known.event <= event);
-            self.found.insert(place, Breach { assumption, event, deed });
+            let suspends_invariant = matches!(assumption, Assumption::Faults(kind, _) if self.built_in.forbids(kind));
+            self.found.insert(place, Breach { assumption, event, suspends_invariant, deed });
         }
     }
 }

@@ -11,7 +11,7 @@ use netsplit_text::{Bilingual, Localise, told};
 impl Breach {
     /// The assumption and the move in one sentence. It names the move by its step in a story, or else by its event.
     pub fn sentence(&self, names: &[String], step: Option<usize>) -> Bilingual {
-        let Breach { assumption, event, deed } = self;
+        let Breach { assumption, event, deed, .. } = self;
         let claim = claim(*assumption, names);
         let when = match step {
             Some(step) => told!("in step {step}", "在第 {step} 步"),

@@ -111,6 +111,17 @@ fn reordering_is_excused_only_on_a_fifo_link() {
 }
 
 #[test]
+fn a_planned_fault_is_named_if_it_suspends_an_invariant() {
+    let verdict = |name| Conclusion::of(&*play(gallery::find(name).unwrap(), "wait 2s")).to_string();
+    let split = verdict("three-phase-commit/partition");
+    assert!(split.starts_with("all holds. The protocol assumes that there are no partitions"), "{split}");
+    assert!(verdict("bully/two-sides").contains("assumes that there are no partitions"));
+    for name in ["three-phase-commit/intro", "bully/intro", "lock/intro", "raft/minority-partition"] {
+        assert_eq!(verdict(name), "all holds", "{name}");
+    }
+}
+
+#[test]
 fn a_tolerated_fault_excuses_nothing() {
     let twice = [Assumption::Faults(FaultKind::Again, 0)];
     expect(script(COUNTER, FIFO), "hand, ask n1, ask n1, drop 0, all", "fails", &[]);
