@@ -155,7 +155,7 @@ pub fn add_state(
                 phases
                     .round(current)
                     .into_iter()
-                    .for_each(|it| mark(it, PRE_COMMIT, node, vec![Item::word(words("ready", "就绪"))]));
+                    .for_each(|it| mark(it, PRE_COMMIT, node, vec![Item::word(words("pre-commit", "预提交"))]));
             }
             State::Decided(outcome) if !has_decided => {
                 if let Some(blocked) = column(round, DECISION).and_then(|it| it.marks.get_mut(&node)) {
@@ -241,6 +241,9 @@ fn conclude(phases: &mut Phases, txn: Txn, all: &[NodeId]) {
     let has_asked = phases.round(key(TERMINATION, txn)).is_some();
     let has_votes =
         phases.round(key(TRANSACTION, txn)).and_then(|it| column(it, VOTE)).is_some_and(|it| it.is_complete());
+    let has_three_phases = phases.round(key(TRANSACTION, txn)).is_some_and(|it| column(it, PRE_COMMIT).is_some());
+    let has_acks =
+        phases.round(key(TRANSACTION, txn)).and_then(|it| column(it, ACK)).is_some_and(|it| it.is_complete());
     let is_alone = has_asked && committed.iter().chain(&aborted).all(|it| all.contains(it));
     let caption: Bilingual = match (!committed.is_empty(), !aborted.is_empty()) {
         (true, true) => told!("One transaction is both committed and aborted", "同一个事务既提交又中止了"),
@@ -255,11 +258,20 @@ fn conclude(phases: &mut Phases, txn: Txn, all: &[NodeId]) {
             )
         }
         (true, _) if has_asked => told!(
-            "All voted yes, so all commit: one that missed the decision asks for it",
+            "All voted yes, so all commit: whoever missed the decision asks for it",
             "全体赞成，所以全体提交：错过决定的参与者会去询问"
         ),
+        (true, _) if has_three_phases && has_acks => {
+            told!(
+                "All have acknowledged the pre-commit, so the decision is to commit",
+                "全体都确认了预提交，所以决定提交"
+            )
+        }
         (true, _) if has_votes => told!("All have voted yes, so the decision is to commit", "全体赞成，所以决定提交"),
         (true, _) => told!("A node commits, although votes are missing", "赞成票还不齐，却有节点提交了"),
+        (_, true) if has_asked && has_three_phases => {
+            told!("No pre-commit was found, so the transaction aborts", "没有找到预提交，事务中止")
+        }
         (_, true) if has_asked || has_votes => {
             told!("No decision to commit was found, so the transaction aborts", "没有找到提交的决定，事务中止")
         }

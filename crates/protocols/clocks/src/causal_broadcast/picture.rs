@@ -17,6 +17,7 @@ enum Finding {
     TooEarly,
     Held,
     InOrder,
+    Swapped,
 }
 
 pub(super) fn picture(world: &World<CausalBroadcast>) -> Option<Picture> {
@@ -24,9 +25,15 @@ pub(super) fn picture(world: &World<CausalBroadcast>) -> Option<Picture> {
         return None;
     }
     let mut captions = Vec::new();
-    let mut grid = Grid::new(words("delivers its latest posts in this order", "最近交付消息的顺序"), []);
+    let mut grid = Grid::new(words("has its own order of delivery", "的交付顺序"), []);
     for id in world.ids() {
         grid.add_row(id, world.view(id).map(|process| row(world, id, process, &mut captions)).unwrap_or_default());
+    }
+    if let Some((one, other)) = swapped(world) {
+        captions.push((
+            Finding::Swapped,
+            told!("“{one}” and “{other}” are delivered in different orders", "“{one}”和“{other}”的交付顺序各不相同"),
+        ));
     }
     let columns = grid.rows.iter().map(|(_, cells)| cells.len()).fold(2, usize::max);
     let head = |nth| vec![Item::word(if nth == 0 { words("first", "先") } else { words("then", "然后") })];
@@ -35,6 +42,13 @@ pub(super) fn picture(world: &World<CausalBroadcast>) -> Option<Picture> {
         || told!("A post goes to everybody, and waits only for its causes", "消息发给所有进程，只需等待它的起因"),
         |(_, caption)| caption,
     )))
+}
+
+/// The last two posts of a process, if another has them the other way round.
+fn swapped(world: &World<CausalBroadcast>) -> Option<(Value, Value)> {
+    let ends = || world.ids().filter_map(|id| world.view(id)?.delivered().last_chunk::<2>());
+    let [one, other] = ends().find(|[a, b]| ends().any(|[c, d]| a == d && b == c))?;
+    Some((shown(one), shown(other)))
 }
 
 fn row(

@@ -127,5 +127,5 @@ fn caption(world: &World<ClockSync>, clocks: &[(i64, NodeId)]) -> Bilingual {
             "各客户端都已按服务器校准，所有时钟一致"
         );
     }
-    told!("The clocks have been set, and are up to {} apart", "时钟都已校准过，最多相差 {}", amount(apart))
+    told!("The clocks are up to {} apart", "时钟最多相差 {}", amount(apart))
 }

@@ -59,8 +59,8 @@ impl Invariants {
                 node,
                 event,
                 told!(
-                    "had an event at time {later}, although it came later",
-                    "在时间 {later} 有一个事件，尽管它发生在后"
+                    "had an event at time {later}, although it causally follows",
+                    "在时间 {later} 有一个事件，尽管它在因果上在后"
                 ),
             ),
         ];

@@ -178,8 +178,10 @@ impl Link {
             let text = told!("delivers the parcel of operation {}", "交付操作 {} 的包裹", id.0);
             let now = Evidence::new(node, event, text);
             if let Some((_, first)) = before {
-                let first = Evidence::new(node, first, told!("delivered it for the first time", "首次交付了它"));
-                verdict = verdict.and(Err(Violation { invariant: "at-most-once", event, evidence: vec![first, now] }));
+                let first = Evidence::new(node, first, told!("delivered {}", "交付了 {}", parcel.text));
+                let again = Evidence::new(node, event, told!("delivered {} again", "再次交付了 {}", parcel.text));
+                verdict =
+                    verdict.and(Err(Violation { invariant: "at-most-once", event, evidence: vec![first, again] }));
             } else if let Some((other, earlier)) = later {
                 let text = told!(
                     "delivered the parcel of operation {}, which was sent later",

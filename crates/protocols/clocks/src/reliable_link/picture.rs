@@ -44,6 +44,10 @@ pub(super) fn picture(world: &World<ReliableLink>) -> Option<Picture> {
             told!("#{due} was lost, so {to} holds the later messages back", "#{due} 已丢失，所以 {to} 暂存后面的消息")
         }
         _ if is_lost => told!("#{due} was lost, but {from} still has a copy", "#{due} 已丢失，但 {from} 还留有副本"),
+        Some(it) if it.tries.front().is_some_and(|tries| *tries == settings.config.give_up) && floor < due => told!(
+            "{to} has delivered #{floor}, but {from} will give it up unless it hears of that",
+            "{to} 已交付 #{floor}，但 {from} 若收不到确认就会放弃它"
+        ),
         Some(it) if it.tries.front().is_some_and(|tries| *tries > 1) => {
             told!(
                 "#{floor} has no acknowledgement, so {from} has sent it again",

@@ -31,7 +31,7 @@ netsplit_common::lines! {
         Concurrent 7:
             "If each vector has an entry that is greater than the other's, the events are concurrent."
             | "双方各有一个分量大于对方：两个事件并发。"
-            => "{node} finds that the two events are concurrent"
-            | "{node} 判断两个事件并发";
+            => "{node} compares two vectors, and finds them concurrent"
+            | "{node} 比较两个向量，发现它们是并发的";
     }
 }

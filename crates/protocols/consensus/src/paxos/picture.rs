@@ -68,14 +68,16 @@ fn count(round: &mut Round, column: usize, server: &Server, from: NodeId) {
     round.columns[column].mark(server.me).add(&[from], server.settings.quorum(), server.settings.servers.len());
 }
 
-/// What a server has accepted before a ballot.
-fn report(server: &Server, ballot: Ballot) -> Option<Vec<Item>> {
-    let accepted = server.accepted().filter(|it| it.ballot < ballot)?;
-    Some(vec![
+/// A server's promise, with what it has accepted before the ballot.
+fn promise(server: &Server, ballot: Ballot) -> Vec<Item> {
+    let Some(accepted) = server.accepted().filter(|it| it.ballot < ballot) else {
+        return vec![Item::yes(words("ok", "同意"))];
+    };
+    vec![
         Item::note(words("has", "已有")),
         pending(&accepted.value),
         Item::note(told!("from {}", "来自 {}", accepted.ballot)),
-    ])
+    ]
 }
 
 fn begin(phases: &mut Phases, server: &Server) {
@@ -100,9 +102,7 @@ fn begin(phases: &mut Phases, server: &Server) {
     }
     let round = phases.begin(vec![key(ballot)], title, &COLUMNS);
     count(round, PROMISE, server, server.me);
-    if let Some(items) = report(server, ballot) {
-        round.columns[PREPARE].mark(server.me).items = items;
-    }
+    round.columns[PREPARE].mark(server.me).items = promise(server, ballot);
 }
 
 fn receive(phases: &mut Phases, server: &Server, event: &Replayed<Paxos>) {
@@ -113,7 +113,7 @@ fn receive(phases: &mut Phases, server: &Server, event: &Replayed<Paxos>) {
     } else if let Some(learned) = server.learned().filter(|_| column == LEARN) {
         round.columns[LEARN].mark(server.me).items = vec![shown(&learned.value).into()];
     } else if is_first && event.ran(Line::Promise) {
-        let items = report(server, ballot_of(round)).unwrap_or_else(|| vec![Item::yes(words("ok", "同意"))]);
+        let items = promise(server, ballot_of(round));
         round.columns[column].mark(server.me).items = items;
     } else if is_first && (event.ran(Line::RefusePrepare) || event.ran(Line::RefuseAccept)) {
         let reason = server.promised.map(|it| Item::note(told!("promised {it}", "已承诺 {it}")));

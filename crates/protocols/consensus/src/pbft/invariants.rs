@@ -265,7 +265,7 @@ fn violation<const N: usize>(scene: &Scene<Pbft>, invariant: &'static str, evide
 
 fn name(request: Option<&Asked>) -> Bilingual {
     request.map_or_else(
-        || told!("nothing", "空请求"),
+        || told!("a no-op", "空请求"),
         |asked| told!("op {} ({})", "操作 {}（{}）", asked.timestamp.0, asked.op),
     )
 }

@@ -47,6 +47,10 @@ fn caption(world: &World<Bully>) -> Bilingual {
         [leader] => {
             told!("{leader} leads, although {highest} has a higher rank", "{leader} 在领导，尽管 {highest} 的编号更高")
         }
+        [lower, higher] => told!(
+            "{higher} leads, and so does {lower} until it hears from {higher}",
+            "{higher} 在领导；{lower} 听到 {higher} 的消息之前也在领导"
+        ),
         several => told!("{} nodes lead at the same time", "{} 个节点同时领导", several.len()),
     }
 }

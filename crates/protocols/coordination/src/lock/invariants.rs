@@ -220,11 +220,7 @@ impl Invariants {
                     Evidence::new(
                         node,
                         event,
-                        told!(
-                            "was written to with token {} although it had refused",
-                            "被以令牌 {} 写入，而这本该被拒绝",
-                            write.token
-                        ),
+                        told!("accepted the older token {}", "接受了更旧的令牌 {}", write.token),
                     ),
                 ];
                 verdict = verdict.and(Err(Violation { invariant: "exclusion", event, evidence }));

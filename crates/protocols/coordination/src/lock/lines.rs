@@ -38,8 +38,8 @@ netsplit_common::lines! {
         LeaseOver 8:
             "When your lease is over, you no longer hold the lock, whatever the servers believe."
             | "租约到期：无论服务器怎么认为，锁已不再属于你。"
-            => "{node}'s lease is over"
-            | "{node} 的租约到期";
+            => "{node} notices that its lease is over"
+            | "{node} 发现自己的租约已到期";
         GiveBack 6:
             "When you are done, return the leases."
             | "用完：归还租约。"

@@ -306,7 +306,7 @@ fn texts(room: &Room) -> Vec<&str> {
 fn without_a_fence_a_paused_holder_writes_late() {
     let room = paused(Some(Bug::NoFencing));
     assert_eq!(room.violated(), Some("exclusion"));
-    assert_eq!(texts(&room).last(), Some(&"was written to with token 1 although it had refused"));
+    assert_eq!(texts(&room).last(), Some(&"accepted the older token 1"));
 }
 
 #[test]

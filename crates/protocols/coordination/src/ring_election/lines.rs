@@ -28,8 +28,8 @@ netsplit_common::lines! {
         Win 10:
             "If your own token returns, it has met no higher id: become the leader."
             | "自己的：它绕了一圈，没有遇到更大的。成为领导者。"
-            => "{node} has its own token back: {figure} is the highest id, so it leads"
-            | "{node} 收回自己的令牌：{figure} 最大，成为领导者";
+            => "{node} has its own token back, so it leads with id {figure}"
+            | "{node} 收回自己的令牌，以 {figure} 号成为领导者";
     }
 
     "Announcement" | "通告" {

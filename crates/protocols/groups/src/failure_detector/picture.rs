@@ -65,6 +65,12 @@ fn caption(world: &World<FailureDetection>, watcher: NodeId) -> Bilingual {
                     "{who} 不怀疑任何节点，但 {other} 怀疑 {whom}"
                 )
             }
+            None if world.view(watcher).is_some_and(|it| it.settings().config.method != super::Method::Timeout) => {
+                told!(
+                    "{who} learns each timeout from the heartbeats, and suspects nobody",
+                    "{who} 根据心跳学习各个超时时间，不怀疑任何节点"
+                )
+            }
             None => told!("{who} listens for heartbeats, and suspects nobody", "{who} 监听心跳，不怀疑任何节点"),
         },
     }

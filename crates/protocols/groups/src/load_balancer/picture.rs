@@ -51,7 +51,7 @@ fn is_wanted(world: &World<LoadBalancer>, job: &Job) -> bool {
 fn add_balancer(pipeline: &mut Pipeline, node: NodeId, balancer: &Balancer) {
     let (open, retries) = (balancer.open().len(), balancer.open().values().filter(|it| it.retries > 0).count());
     if retries > 0 {
-        let note = told!("retries: {retries} of {open}", "重试：{retries}/{open}");
+        let note = told!("{retries} of {open} retried", "重试：{retries}/{open}");
         pipeline.station_mut(node).note.push(if 3 * retries > open { Item::no(note) } else { Item::note(note) });
     }
     for (server, member) in balancer.pool() {

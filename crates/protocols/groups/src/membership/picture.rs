@@ -64,8 +64,8 @@ fn caption(world: &World<Membership>) -> Bilingual {
             true if doubt > 0 => (
                 0,
                 told!(
-                    "{name} is running, but {doubt} of {all} doubt it",
-                    "{name} 仍在运行，但 {all} 个成员中有 {doubt} 个怀疑它"
+                    "{name} is running, but {doubt} of {all} do not think so",
+                    "{name} 仍在运行，但 {all} 个成员中有 {doubt} 个不这样认为"
                 ),
             ),
             false if failed < all => (

@@ -16,7 +16,7 @@ pub const ABOUT: About = About {
     source: "Malkin: RIP Version 2 (RFC 2453), 1998; Moy: OSPF Version 2 (RFC 2328), 1998",
     parts: &[Part { name: "router", prefix: "n", usual: 7, least: 1 }],
     roles: &[
-        Role { name: "complete", word: words("reaches all", "全部可达"), letter: "C" },
+        Role { name: "complete", word: words("has all routes", "路由齐全"), letter: "C" },
         Role { name: "incomplete", word: words("has lost a route", "有路由失效"), letter: "I" },
     ],
     invariants: &[

@@ -6,7 +6,7 @@ use netsplit_common::picture::internal::{self, Column, Phases, Replayed, Round, 
 use netsplit_common::picture::{Picture, mention};
 use netsplit_sim::card::{Item, Words, words};
 use netsplit_sim::digest::digest;
-use netsplit_sim::{NodeId, OpId, told};
+use netsplit_sim::{Bilingual, NodeId, OpId, told};
 
 const COLUMNS: [Words; 4] = [words("query", "查询"), internal::ANSWER, words("store", "存入"), internal::ANSWER];
 const QUERY: usize = 0;
@@ -114,9 +114,13 @@ fn add_overlap(phases: &mut Phases) {
         };
         let has_told = |node: &NodeId| marks.get(node).and_then(|it| first_value(&it.items)) == Some(value);
         let shared: Vec<NodeId> = asked.iter().copied().filter(|it| stored.contains(it) && has_told(it)).collect();
-        let Some(who) = shared.first().copied().map(mention) else { continue };
+        if shared.is_empty() {
+            continue;
+        }
+        let who = Bilingual::list(&Vec::from_iter(shared.iter().copied().map(mention)));
         if read.columns[UPDATE].arrows.iter().any(|it| first_value(&it.items) == Some(value)) {
             read.caption = told!(
+                [who],
                 "The two quorums overlap in {who}, so the read finds {value}",
                 "两个法定人数在 {who} 相交，所以读找到了 {value}"
             );
@@ -155,8 +159,8 @@ fn add_client(phases: &mut Phases, node: NodeId, client: &Client, event: &Replay
                 "{all} 台服务器中有 {needed} 台存入了 {result}，写入完成"
             ),
             (true, true) => told!(
-                "{who} asks {needed} of {all} servers, takes the newest value, and writes it back",
-                "{who} 询问 {all} 台中的 {needed} 台，取最新的值，再写回"
+                "{who} hears from {needed} of {all}, takes the newest value, and writes it back",
+                "{who} 收到 {all} 台中 {needed} 台的响应，取最新的值，再写回"
             ),
             (true, false) => told!("{who} returns {result} without writing it back", "{who} 没有写回就返回了 {result}"),
         };

@@ -93,7 +93,14 @@ fn cell(world: &World<CausalKv>, id: NodeId, here: &SiteNode, key: &Text) -> Cel
         let mut sent = settings.keepers(key).into_iter().flat_map(|to| writer.disk().channels.unconfirmed(to));
         sent.find(|(_, write)| write.stored.version == stored.version)
     });
-    let cause = write.and_then(|(_, write)| write.deps.iter().find(|(other, _)| other != key));
+    // A cause that has been overwritten is not the value that the picture shows.
+    let is_overwritten = |other: &Text, version| {
+        let keeper = node(world, settings.keeper(other, settings.site(id)));
+        keeper.and_then(|it| it.disk().store.get(other)).is_some_and(|it| it.version > version)
+    };
+    let cause = write.and_then(|(_, write)| {
+        write.deps.iter().find(|(other, version)| other != key && !is_overwritten(other, *version))
+    });
     let remark = match cause {
         _ if is_awaited => Some(Item::note(words("older value", "较旧的值"))),
         Some((other, _)) => Some(Item::group([Item::note(words("depends on", "依赖")), Item::number(other)])),

@@ -124,7 +124,7 @@ fn balance(world: &World<Crdt>, State { balance, .. }: &State) -> Vec<Cell> {
 fn element(State { set, .. }: &State, element: &Text) -> Cell {
     let added = set.added.iter().filter(|(it, _)| it == element).count();
     let removed = added - set.seen(element).len();
-    let counts = Item::note(told!("{added} added, {removed} removed", "添加 {added} 次，移除 {removed} 次"));
+    let counts = Item::note(told!("{removed} of {added} adds removed", "{added} 次添加中移除 {removed} 次"));
     match added {
         0 => Cell::new([Item::note(words("unknown", "未知"))]),
         _ if removed == added => Cell::new([Item::note(words("removed", "已移除")), counts]),

@@ -18,8 +18,8 @@ netsplit_common::lines! {
         Disagree 8:
             "...or all of them if several remain: the replicas disagree."
             | "……若有多个则全部返回：副本意见不一。"
-            => "{node} finds that the replicas disagree"
-            | "{node} 发现副本意见不一";
+            => "{node} finds concurrent versions, and returns them all"
+            | "{node} 发现并发的版本，并全部返回";
         Repair 6:
             "When all have answered or had time to, send each home node what it lacks (read repair)."
             | "全部已答或时限已到：把所缺的发给各驻地节点（读修复）。"

@@ -192,8 +192,8 @@ impl Invariants {
             let loses = old.gains(&new, key).into_iter().find(|node| is.contains(node) && is.is_subset(&was));
             let text = match (gains, loses) {
                 (Some(gains), _) => told!(
-                    "moved {key} to {}, which was a member before",
-                    "把 {key} 移到 {}，而它早已是成员",
+                    "assigned {key} to {}, which was a member before",
+                    "把 {key} 分给 {}，而它早已是成员",
                     name(&gains)
                 ),
                 (_, Some(loses)) => told!(

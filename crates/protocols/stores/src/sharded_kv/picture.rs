@@ -4,8 +4,8 @@
 use super::invariants::nodes;
 use super::{Bug, Members, Op, Ring, Settings, ShardedKv, Stored, Text, View};
 use crate::card::value;
-use netsplit_common::picture::{self, ArcStyle, LatestRequest, Picture, Tint, mention};
-use netsplit_sim::card::{Item, Value};
+use netsplit_common::picture::{self, ArcStyle, Cell, Emphasis, Grid, LatestRequest, Picture, Tint, mention};
+use netsplit_sim::card::{Item, Value, words};
 use netsplit_sim::digest::digest;
 use netsplit_sim::ordered::{Map, Set};
 use netsplit_sim::{Bilingual, NodeId, World, told};
@@ -33,12 +33,13 @@ pub(super) fn picture(world: &World<ShardedKv>, latest: Option<&LatestRequest<Sh
     let asked = if let Some(Op::Key(op)) = latest.map(|it| it.op) { Some(op.key()) } else { None };
     let (now, before) = (best.ring(), Ring::of(&founders, settings));
     let store = Store { world, settings, members, founders, now, before, newest, asked };
-    Some(Picture::new(store.ring()).captioned(store.caption()))
+    let picture = if store.is_modulo() { Picture::new(store.table()) } else { Picture::new(store.ring()) };
+    Some(picture.captioned(store.caption()))
 }
 
 /// Where the nodes stand. It does not depend on who is a member, so nothing moves.
 struct Places {
-    /// Of its points, each node takes the one that spreads the nodes most evenly. With modulo placement there are no points.
+    /// Of its points, each node takes the one that spreads the nodes most evenly.
     by_node: Map<NodeId, u64>,
     ascending: Vec<u64>,
 }
@@ -83,6 +84,36 @@ struct Store<'a> {
 }
 
 impl Store<'_> {
+    fn is_modulo(&self) -> bool {
+        self.settings.broken(Bug::ModuloPlacement)
+    }
+
+    /// Modulo placement has no ring, so a table shows who owns which key. A move between two that stay is needless, and red.
+    fn table(&self) -> Grid {
+        // A narrow picture keeps the last columns, and the check names the first key that has moved.
+        let keys = || self.newest.keys().take(MOST_KEYS).rev();
+        let mut grid = Grid::new(words("owns", "拥有"), keys().map(|key| vec![Item::number(key)]));
+        let has_left = |node: &NodeId| !self.members.has(*node);
+        for node in &self.settings.nodes {
+            let cell = |key: &&Text| {
+                let before = self.before.owners(key);
+                let is_needless = self.founders.has(*node) && !before.iter().any(has_left);
+                match (before.contains(node), self.now.owners(key).contains(node)) {
+                    (true, true) => Cell::new([Item::word(words("owns", "拥有"))]),
+                    (true, false) => Cell::new([Item::note(words("loses", "失去"))]),
+                    (false, true) => Cell::new([Item::word(words("gets", "获得"))]).with(if is_needless {
+                        Emphasis::Alarm
+                    } else {
+                        Emphasis::Warning
+                    }),
+                    (false, false) => Cell::new([]),
+                }
+            };
+            grid.add_row(*node, keys().map(cell));
+        }
+        grid
+    }
+
     fn ring(&self) -> picture::Ring {
         let places = Places::of(self.settings);
         let mut ring = picture::Ring::new(places.drawn(SIZE));
@@ -98,7 +129,7 @@ impl Store<'_> {
         self.add_arcs(&mut ring, &places);
         for (key, stored) in self.newest.iter().take(MOST_KEYS) {
             let name = value(Some(*key), stored.value.as_ref()).to_string();
-            let drawn = ring.add_key(places.drawn(self.position(key)), Bilingual { zh: name.clone(), en: name });
+            let drawn = ring.add_key(places.drawn(position(key)), Bilingual { zh: name.clone(), en: name });
             // After a join or a leave, the keys that it concerns are the subject.
             if !has_changed || self.has_moved(key) || self.lacks_copy(key) {
                 drawn.detail = self.copies(key);
@@ -115,7 +146,7 @@ impl Store<'_> {
 
     /// Whether a key's owners are the nodes that are drawn next.
     fn is_in_ring_order(&self) -> bool {
-        self.settings.config.points == 1 && !self.settings.broken(Bug::ModuloPlacement)
+        self.settings.config.points == 1
     }
 
     /// Only the latest request's key and its owners have a colour. Each owner shows its copy.
@@ -125,7 +156,7 @@ impl Store<'_> {
             member.tint = Tint::Plain;
         }
         for key in self.newest.keys().filter(|key| self.asked != Some(**key)).take(MOST_KEYS) {
-            ring.add_key(places.drawn(self.position(key)), told!("{key}", "{key}"));
+            ring.add_key(places.drawn(position(key)), told!("{key}", "{key}"));
         }
         let Some(key) = self.asked else { return };
         let owners = self.now.owners(key);
@@ -140,7 +171,7 @@ impl Store<'_> {
                 _ => None,
             });
         }
-        let drawn = ring.add_key(places.drawn(self.position(key)), told!("hash({key})", "hash({key})"));
+        let drawn = ring.add_key(places.drawn(position(key)), told!("hash({key})", "hash({key})"));
         drawn.tint = Tint::Active;
         drawn.owners = owners;
     }
@@ -148,12 +179,12 @@ impl Store<'_> {
     /// An arc is thick if it had another primary at the start. Among many arcs, the others are grey, unless all is as at the
     /// start and a key lies on them.
     fn add_arcs(&self, ring: &mut picture::Ring, places: &Places) {
-        let (now, before) = (points(&self.now, self.members), points(&self.before, &self.founders));
+        let (now, before) = (points(&self.now), points(&self.before));
         let owner = |points: &[(u64, NodeId)], end: u64| {
             points.get(points.partition_point(|(point, _)| *point < end)).or(points.first()).map(|(_, node)| *node)
         };
         let ends: Set<u64> = now.iter().chain(&before).map(|(point, _)| *point).collect();
-        let keys: Vec<u64> = self.newest.keys().take(MOST_KEYS).map(|key| self.position(key)).collect();
+        let keys: Vec<u64> = self.newest.keys().take(MOST_KEYS).map(|key| position(key)).collect();
         for (from, to) in ends.last().into_iter().chain(ends.iter()).zip(ends.iter()) {
             let Some(node) = owner(&now, *to) else { continue };
             let style = if owner(&before, *to) == Some(node) { ArcStyle::Share } else { ArcStyle::Thick };
@@ -161,16 +192,6 @@ impl Store<'_> {
             let matters = style == ArcStyle::Thick || (now == before && keys.iter().any(|at| holds(*at)));
             let tint = if matters || ends.len() <= MOST_COLOURED { self.tint(node) } else { Tint::Plain };
             ring.add_arc(places.drawn(*from), places.drawn(*to), tint, style);
-        }
-    }
-
-    /// With modulo placement, a key stands in the arc of its remainder.
-    fn position(&self, key: &str) -> u64 {
-        let (hash, count) = (digest(key), self.members.all().count().max(1) as u64);
-        if self.settings.broken(Bug::ModuloPlacement) {
-            (hash % count * SIZE + (hash >> 48)) / count
-        } else {
-            hash >> 48
         }
     }
 
@@ -239,6 +260,13 @@ impl Store<'_> {
                 "{name} 已崩溃，它拥有 {all} 个键中的 {owned} 个"
             );
         }
+        if self.is_modulo() {
+            let count = self.members.all().count();
+            return told!(
+                "A key's hash modulo {count} chooses its owners",
+                "键的哈希值对 {count} 取模，决定它的拥有者"
+            );
+        }
         if let Some(key) = self.asked
             && self.is_in_ring_order()
         {
@@ -267,12 +295,11 @@ impl Store<'_> {
         let points = self.settings.config.points;
         match having == count {
             // The owners need not be the nodes that are drawn next.
-            true if !self.settings.broken(Bug::ModuloPlacement) => told!(
+            true => told!(
                 [owners],
                 "Each node has {points} points. After {key} come {owners}",
                 "每个节点有 {points} 个点，{key} 之后依次是 {owners}"
             ),
-            true => told!([owners], "The hash of {key} puts it on {owners}", "{key} 的哈希值把它放在 {owners} 上"),
             false => told!(
                 "{having} of the {count} owners of {key} have this value",
                 "{key} 的 {count} 个拥有者中有 {having} 个持有此值"
@@ -293,11 +320,13 @@ impl Store<'_> {
     }
 }
 
-/// The ends of the arcs, in ascending order. With modulo placement each member has one arc, all of the same length.
-fn points(ring: &Ring, members: &Members) -> Vec<(u64, NodeId)> {
-    let Some(drawn) = ring.drawn(std::iter::empty()) else {
-        let count = members.all().count() as u64;
-        return (1..).zip(members.all()).map(|(nth, node): (u64, NodeId)| (nth * SIZE / count - 1, node)).collect();
-    };
-    drawn.nodes.into_iter().map(|(point, node)| (u64::from(point), node)).collect()
+/// A key's place on the circle.
+fn position(key: &str) -> u64 {
+    digest(key) >> 48
+}
+
+/// The ends of the arcs, in ascending order.
+fn points(ring: &Ring) -> Vec<(u64, NodeId)> {
+    let nodes = ring.drawn(std::iter::empty()).into_iter().flat_map(|drawn| drawn.nodes);
+    nodes.map(|(point, node)| (u64::from(point), node)).collect()
 }

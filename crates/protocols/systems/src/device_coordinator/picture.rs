@@ -91,6 +91,8 @@ fn text(entries: &Entries, index: usize) -> Option<&str> {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Standing {
     InStep,
+    /// Its latest command had no effect.
+    Skipped,
     CaughtUp(usize),
     Behind(usize),
     Off(usize),
@@ -109,6 +111,7 @@ impl Standing {
             Some(Msg::Places { after, slots }) if slots.len() > 1 && commands_from(after as usize) > 0 => {
                 Standing::CaughtUp(commands_from(after as usize))
             }
+            _ if matches!(own.items.last(), Some(Some(Item::Value(last))) if last.neutral) => Standing::Skipped,
             _ => Standing::InStep,
         }
     }
@@ -118,6 +121,10 @@ impl Standing {
             Standing::InStep => {
                 told!("All devices execute the same commands, in the same order", "所有设备按相同顺序执行相同的命令")
             }
+            Standing::Skipped => told!(
+                "The grey command is not allowed at its position, so the devices skip it",
+                "灰色的命令在它所处的位置上不被允许，所以设备跳过它"
+            ),
             Standing::CaughtUp(_) => told!(
                 "{who} has fetched what it missed, and executed it in order",
                 "{who} 取回了错过的命令，并按顺序执行"

@@ -4,7 +4,7 @@ use super::card::pairs_of;
 use super::{Op, RegionKv, State, Text, View};
 use netsplit_common::picture::{Cell, Emphasis, Grid, LatestRequest, Picture, mention};
 use netsplit_sim::card::{Item, Value, words};
-use netsplit_sim::{Bilingual, NodeId, World, told};
+use netsplit_sim::{Bilingual, NodeId, Time, World, told};
 
 pub(super) fn picture(world: &World<RegionKv>, latest: Option<&LatestRequest<RegionKv>>) -> Option<Picture> {
     let store = |node| if let View::Store(store) = world.view(node)? { Some(store) } else { None };
@@ -52,7 +52,23 @@ pub(super) fn picture(world: &World<RegionKv>, latest: Option<&LatestRequest<Reg
         }
         grid.add_row(*node, cells);
     }
+    let drivers_down = settings.drivers.iter().filter(|node| world.view(**node).is_none()).count();
+    let is_held = |key: &str| stores.iter().flat_map(|node| replicas(*node)).any(|(state, _)| state.region.covers(key));
+    let is_replaced =
+        |node: &&NodeId| store(**node).is_none() && starts.iter().all(|key| is_held(key) && !down(key).contains(node));
+    let replaced = stores.iter().find(is_replaced).map(|node| mention(*node));
+    // Before a node has started, it is not running either.
+    let has_started = world.now() > Time::ZERO;
     let caption = match (asked, starts.len()) {
+        _ if has_started && 2 * drivers_down >= settings.drivers.len() => {
+            told!("Too few drivers are up, so no transaction gets a timestamp", "在线的调度器太少，事务拿不到时间戳")
+        }
+        _ if has_started && let Some(gone) = replaced => {
+            told!(
+                "{gone} is down, and the regions have their copies on other stores",
+                "{gone} 已崩溃，各 Region 的副本都在其他存储节点上"
+            )
+        }
         (Some(key), _) => {
             let leads = |node: &NodeId| replicas(*node).any(|(state, leads)| leads && state.region.covers(key));
             let region = starts.partition_point(|start| *start <= key);

@@ -117,7 +117,7 @@ pub const SENTENCES: &[Sentence] = &[
     say(
         "if unclean_election and",
         6,
-        "{node} knows no live leader and tries to elect one",
+        "{node} knows no live leader and holds an election",
         "{node} 认为没有存活的领导者，尝试选出一个",
     ),
 ];
