@@ -9,7 +9,6 @@ use netsplit_scenario::program::internal::WAKE_TIMER;
 use netsplit_scenario::{Scenario, form};
 use netsplit_sim::trace::{EventRow, What};
 use netsplit_sim::{EventId, InterventionKind, Manner, MsgName, NodeId, Span, Time};
-use netsplit_study::internal::{Milestone, MilestoneKind};
 use netsplit_study::lesson::internal::Direction;
 use netsplit_study::picture;
 use netsplit_study::why::{Passage, fault_in_words};
@@ -29,11 +28,6 @@ const FAR: u32 = 4000;
 /// It follows the cursor as the picture does, whatever is selected. A headline passes over routine events.
 pub(crate) fn narration(lab: &Lab, is_headline: bool, language: Language) -> Option<String> {
     let shown = lab.cursor().latest()?;
-    // Whatever happened last is beside the point that the run shows here.
-    let is_outcome = |it: &Milestone| it.kind == MilestoneKind::Outcome && it.at == lab.cursor();
-    if is_headline && lab.milestones().iter().any(is_outcome) {
-        return Some(title(lab.session().scenario(), language).to_owned());
-    }
     let trace = lab.session().trace();
     // Whoever steps through a picture that hides nothing is told each event, however little happens in it.
     let is_stepping = !lab.moving() && trace.event(shown)?.at == lab.cursor().time;
@@ -58,10 +52,12 @@ pub(crate) fn narration(lab: &Lab, is_headline: bool, language: Language) -> Opt
             best = tell(lab, id, language).or(best);
         }
     }
-    let said = best.or_else(|| tell(lab, shown, language)).map(|(_, said)| said);
+    let said =
+        best.or_else(|| tell(lab, shown, language).filter(|(weight, _)| Some(*weight) > routine)).map(|(_, said)| said);
     // People's own code has no sentences, so its events are all that can be told.
     let has_sentences = lab.about().lines.iter().any(|line| !line.say.en.is_empty());
     Some(said.unwrap_or_else(|| match has_sentences {
+        true if is_headline => String::new(),
         true => title(lab.session().scenario(), language).to_owned(),
         false => event(lab, shown, language),
     }))

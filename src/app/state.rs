@@ -4,6 +4,7 @@ use super::browser;
 use super::builder::BuilderState;
 use super::comparison_state::{ComparisonState, Synced};
 use super::consistency_state::ConsistencyState;
+use super::describe;
 use super::drafts::Drafts;
 use super::editor_state::EditorState;
 use super::exercise_runner::ExerciseRunner;
@@ -28,6 +29,7 @@ use netsplit_exchange::internal::Sequence;
 use netsplit_protocols::picture::PictureKind;
 use netsplit_scenario::Selection;
 use netsplit_scenario::internal::drawing::is_drawing;
+use netsplit_scenario::internal::is_sandbox;
 use netsplit_sim::{EventId, NodeId, Time};
 use netsplit_study::internal::Conclusion;
 use netsplit_study::lesson::Picking;
@@ -159,7 +161,7 @@ impl State {
     pub fn wrong_nodes(&self) -> Vec<(NodeId, String)> {
         match (&self.lesson, self.why_state.why()) {
             (Some(lesson), _) => lesson.wrong(&self.lab, self.ui.language),
-            (None, Some(why)) if !self.is_comparing() => why.conflicts(self.lab.cursor(), self.ui.language),
+            (None, Some(why)) if !self.is_comparing() => why.wrong_nodes(&self.lab, self.ui.language),
             (None, _) => Vec::new(),
         }
     }
@@ -193,6 +195,7 @@ impl State {
         self.ui.measures_open && !self.lab.about().measures.is_empty()
     }
     /// Whether every panel around the figure is folded. The page then leaves out its minor controls, too.
+    /// It follows from the panels, so links need no bit for it.
     pub fn is_figure_only(&self) -> bool {
         let ui = &self.ui;
         let has_inspector = (ui.right_open && ui.right_pinned) || (ui.small == Small::Inspector && browser::is_small());
@@ -220,6 +223,8 @@ impl State {
         self.middle() == Middle::SpaceTime && !self.is_comparing() && Topic::of(self.lab.session()).is_some()
     }
     /// How the inspector stands. Only in the laboratory on a large screen does it open and fold by itself.
+    /// Reserving its space would cost the picture a quarter of the width. So a click in the picture opens only a menu, and
+    /// nothing moves under the pointer.
     pub fn inspector(&self) -> Inspector {
         let ui = &self.ui;
         let is_laboratory = self.lesson.is_none() && !ui.embedded && !ui.presenting;
@@ -289,6 +294,18 @@ impl State {
     /// Whether the time line marks the moments that matter. A lesson and the front page lead through the run themselves.
     pub fn offers_milestones(&self) -> bool {
         self.lesson.is_none() && !self.ui.welcome && !self.is_drawing() && self.lab.follows_plan()
+    }
+    /// Whether the scenario's own text stands below the figure, because no panel has it.
+    pub fn has_caption(&self) -> bool {
+        let ui = &self.ui;
+        let is_elsewhere = ui.left_open || self.lesson.is_some() || ui.welcome || ui.embedded || ui.presenting;
+        let is_in_use = self.is_drawing() || self.has_inboxes() || self.lab.editing;
+        !describe::watch(self.lab.session().scenario(), ui.language).is_empty() && !is_elsewhere && !is_in_use
+    }
+    /// Whether its title stands above the figure. The title says the point, so the line on the current step is then plain text.
+    pub fn has_title(&self) -> bool {
+        let lacks_room = browser::is_small() && self.small_panel().is_some();
+        self.has_caption() && !lacks_room && !is_sandbox(self.lab.session().scenario())
     }
     /// Where the time line ends, and all that shares its axis. It has room for every branch.
     pub fn timeline_end(&self) -> Time {

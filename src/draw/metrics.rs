@@ -18,6 +18,8 @@ pub enum Font {
     Data,
     /// The sentence above a picture.
     Caption,
+    /// That sentence below a title.
+    Text,
     /// The few values that a picture is about.
     Large,
 }
@@ -30,6 +32,7 @@ impl Font {
             Font::SmallStrong => Cow::from(&fonts.small_strong),
             Font::Name | Font::Data => Cow::from(&fonts.name),
             Font::Caption => Cow::from(fonts.name.replacen("13px", "15px", 1)),
+            Font::Text => Cow::from(fonts.small.replacen("12px", "13px", 1)),
             Font::Large => Cow::from(fonts.name.replacen("13px", "20px", 1)),
         }
     }
@@ -68,11 +71,11 @@ impl Font {
     fn estimate(self, letter: char) -> f64 {
         let size = match self {
             Font::Small | Font::SmallStrong => 12.0,
-            Font::Name | Font::Data => 13.0,
+            Font::Name | Font::Data | Font::Text => 13.0,
             Font::Caption => 15.0,
             Font::Large => 20.0,
         };
-        size * letter_width(letter, self != Font::Small, self == Font::Data)
+        size * letter_width(letter, !matches!(self, Font::Small | Font::Text), self == Font::Data)
     }
 }
 

@@ -5,6 +5,9 @@ use super::metrics::Font;
 use super::surface::Align;
 use super::{Palette, Surface, signs};
 
+/// A wider tag would cover the picture, so its node has only the outline. In pixels.
+pub(super) const WIDEST: f64 = 250.0;
+
 /// The size of the tag with this word.
 pub(super) fn size(word: &str) -> Point {
     point(Font::SmallStrong.width(word) + 29.0, 18.0)
@@ -13,6 +16,9 @@ pub(super) fn size(word: &str) -> Point {
 /// The first place in `room` that touches a node and `is_free` for its tag.
 pub(super) fn place(node: Rect, word: &str, room: Rect, is_free: &dyn Fn(Rect) -> bool) -> Option<Rect> {
     let size = size(word);
+    if size.x > WIDEST {
+        return None;
+    }
     let flush = (size.x - node.size.x) / 2.0;
     let Point { x, y } = node.grown(2.0).size.plus(size).times(0.5);
     let places = [(0.0, -y), (flush, -y), (-flush, -y), (0.0, y), (flush, y), (-flush, y), (-x, 0.0), (x, 0.0)];

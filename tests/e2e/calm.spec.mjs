@@ -78,6 +78,7 @@ test("a first scenario opens with one sentence and at most 21 controls, and the 
 test("any scenario opens with its figure and its caption, and a panel stays open once it is opened", async () => {
   const { page, errors } = await open("#raft/minority-partition", { panels: false, reducedMotion: "reduce" });
   await stands(page, { figureOnly: "" });
+  assert.match(await page.locator(".figure-title").innerText(), /^Split brain/);
   assert.match(await page.locator(".figure-caption").innerText(), /From 500 ms on, the leader reaches only one follower/);
   assert.match(await page.locator('[data-action="gallery"]').innerText(), /^Raft\s+Split brain/);
   await page.locator('[data-action="text"]').click();
@@ -112,6 +113,13 @@ test("the next moment leads through a scenario's faults to its failure, and an i
   await becomes(() => next.getAttribute("aria-description"), "answered-was-asked is violated");
   await page.keyboard.press("'");
   await stands(page, { middle: "story", verdict: "violated" });
+  // This main moment comes after the failure, and the story must not lead back from it.
+  await page.evaluate(() => (location.hash = "#cache/stampede"));
+  await becomes(() => next.getAttribute("aria-description"), "one_lease_per_key is violated");
+  await next.click();
+  await page.locator("[data-main]").click();
+  await page.locator(".story-steps").waitFor();
+  await becomes(() => page.locator("[data-picture-text]").textContent(), /4 clients have missed x/);
   assert.deepEqual(errors, []);
 });
 

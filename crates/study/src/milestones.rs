@@ -4,12 +4,13 @@ use crate::picture::internal::go_to_telling_moment;
 use crate::picture::operation;
 use crate::why::fault_in_words;
 use netsplit_check::verdict::{Budget, Level};
+use netsplit_run::internal::is_intro;
 use netsplit_run::transactions::judge_transactions_of;
 use netsplit_run::verdicts::judge_by;
-use netsplit_run::{Cursor, Expectation, OpNow, Session};
+use netsplit_run::{Cursor, Expectation, OpNow, Progress, Session};
 use netsplit_sim::card::Item;
 use netsplit_sim::trace::FaultRow;
-use netsplit_sim::{Bilingual, EventId, InterventionKind, NodeId, Time, told};
+use netsplit_sim::{Bilingual, EventId, InterventionKind, NodeId, Span, Time, told};
 use netsplit_text::Localise;
 use std::collections::BTreeMap;
 
@@ -31,6 +32,14 @@ pub struct Milestone {
     pub kind: MilestoneKind,
     /// The same in a few words.
     pub label: Bilingual,
+    /// Whether the scenario's point shows here.
+    pub is_main: bool,
+}
+
+impl Milestone {
+    fn new(at: Cursor, kind: MilestoneKind, label: Bilingual) -> Milestone {
+        Milestone { at, kind, label, is_main: false }
+    }
 }
 
 /// What happens at a [`Milestone`].
@@ -46,8 +55,10 @@ pub enum MilestoneKind {
     Failure,
 }
 
-/// The milestones of all that is recorded, in order. A run stops at a violation, so that is the last one. Moves the cursor.
-pub fn milestones(session: &mut dyn Session) -> Vec<Milestone> {
+/// The milestones of all that is recorded, in order. Moves the cursor.
+/// The main one is at the time `main`, if somebody has chosen that. Otherwise it is the failure, or an intro's end.
+/// Only a chosen one can follow a violation: a check often fails before the harm shows.
+pub fn milestones(session: &mut dyn Session, main: Option<Time>) -> Vec<Milestone> {
     let violation = session.violations().first().map(|it| (it.event, it.invariant));
     let end = match violation {
         Some((event, _)) => after(session, event),
@@ -59,23 +70,38 @@ pub fn milestones(session: &mut dyn Session) -> Vec<Milestone> {
     all.sort_by_key(|it| it.at);
     all.extend(before_repair(session, &all));
     if let Some((_, name)) = violation {
-        all.push(Milestone {
-            at: end,
-            kind: MilestoneKind::Failure,
-            label: told!("{name} is violated", "{name} 被破坏"),
-        });
+        all.push(Milestone::new(end, MilestoneKind::Failure, told!("{name} is violated", "{name} 被破坏")));
     } else {
         all.extend(anomaly(session));
         all.extend(first_refusal(session));
         // Without an outcome on the way, only the picture knows when it has something to show.
-        let is_bare = all.iter().all(|it| it.kind == MilestoneKind::Fault || it.at == end);
+        let is_bare = main.is_none() && all.iter().all(|it| it.kind == MilestoneKind::Fault || it.at == end);
         all.extend(ending(session, end));
         all.extend(is_bare.then(|| fullest_picture(session, &all)).flatten());
     }
     // At one moment, a failure says most, then what was found first.
     all.sort_by_key(|it| (it.at, it.kind != MilestoneKind::Failure));
     all.dedup_by_key(|it| it.at);
+    let main = match main {
+        Some(time) => Some(milestone_at(session, &mut all, time)),
+        None if is_intro(session.scenario()) => all.len().checked_sub(1),
+        None => all.iter().position(|it| it.kind == MilestoneKind::Failure),
+    };
+    if let Some(place) = main {
+        all[place].is_main = true;
+    }
     all
+}
+
+/// The place of the milestone within a millisecond of a time. Adds one if there is none.
+fn milestone_at(session: &mut dyn Session, all: &mut Vec<Milestone>, time: Time) -> usize {
+    if let Some(place) = all.iter().rposition(|it| it.at.time.0.abs_diff(time.0) < Span::millis(1).0) {
+        return place;
+    }
+    while session.recorded_until() < time && session.advance(time, u32::MAX) == Progress::Violated {}
+    let place = all.partition_point(|it| it.at.time < time);
+    all.insert(place, Milestone::new(at_time(session, time), MilestoneKind::Outcome, told!("main moment", "关键时刻")));
+    place
 }
 
 fn after(session: &dyn Session, event: EventId) -> Cursor {
@@ -111,6 +137,7 @@ fn faults(session: &dyn Session, end: Cursor) -> Vec<Milestone> {
         at: after(session, group[group.len() - 1].event),
         kind: if is_repair(group[0]) { MilestoneKind::Repair } else { MilestoneKind::Fault },
         label: fault_label(session, group),
+        is_main: false,
     };
     groups.iter().map(milestone).collect()
 }
@@ -137,6 +164,7 @@ fn fault_label(session: &dyn Session, group: &[&FaultRow]) -> Bilingual {
         Resume if nodes.len() > 1 => told!([who], "{who} resume", "{who} 继续运行"),
         Fire => told!([who], "timeout at {who}", "{who} 超时"),
         Pause => told!([who], "{who} paused", "{who} 被暂停"),
+        Clock if nodes.len() > 1 => told!("clocks are skewed", "时钟出现偏移"),
         Clock => told!([who], "clock skew at {who}", "{who} 的时钟偏移"),
         Heal => told!("the network heals", "网络恢复"),
         Partition if nodes.is_empty() => told!("the network heals", "网络恢复"),
@@ -184,7 +212,7 @@ fn expected_roles(session: &mut dyn Session, end: Cursor) -> Vec<Milestone> {
         let who = if nodes.is_empty() { told!("nobody", "无") } else { named(session, &nodes) };
         let label = told!([word, who], "{word}: {who}", "{word}：{who}");
         if all.last().is_none_or(|last| last.label != label) {
-            all.push(Milestone { at: at_time(session, at), kind: MilestoneKind::Outcome, label });
+            all.push(Milestone::new(at_time(session, at), MilestoneKind::Outcome, label));
         }
     }
     all
@@ -203,8 +231,8 @@ fn before_repair(session: &dyn Session, known: &[Milestone]) -> Option<Milestone
         return None;
     }
     let at = at_time(session, Time(repair.0 - pace.0 / 4));
-    let label = waiting(session, at).unwrap_or_else(|| told!("before the repair", "修复之前"));
-    Some(Milestone { at, kind: MilestoneKind::Outcome, label })
+    let label = waiting(session, at).unwrap_or_else(|| told!("during the fault", "故障期间"));
+    Some(Milestone::new(at, MilestoneKind::Outcome, label))
 }
 
 /// Who has waited for three seconds of watching without any answer. A node that has crashed has forgotten its requests.
@@ -241,10 +269,10 @@ fn anomaly(session: &dyn Session) -> Option<Milestone> {
     if let Some(event) = judge_by(session.about(), &history, level, QUICK).and_then(|it| it.moment(&history)) {
         let kind = if expected.is_some() { MilestoneKind::Failure } else { MilestoneKind::Outcome };
         let label = told!("not {}", "不满足 {}", level.name());
-        return Some(Milestone { at: after(session, event), kind, label });
+        return Some(Milestone::new(after(session, event), kind, label));
     }
     let at = after(session, judge_transactions_of(session, QUICK)?.moment()?);
-    Some(Milestone { at, kind: MilestoneKind::Failure, label: told!("isolation is broken", "隔离性被破坏") })
+    Some(Milestone::new(at, MilestoneKind::Failure, told!("isolation is broken", "隔离性被破坏")))
 }
 
 /// Shortly after an answer, when the messages that belong to it have arrived.
@@ -260,8 +288,8 @@ fn first_refusal(session: &dyn Session) -> Option<Milestone> {
     let history = session.history();
     let refused = history.iter().take(MOST_REQUESTS).find(is_refused)?;
     let who = named(session, &[refused.node]);
-    let label = told!([who], "{who} gets a no", "{who} 得到否定的响应");
-    Some(Milestone { at: after(session, refused.answer.as_ref()?.0), kind: MilestoneKind::Outcome, label })
+    let label = told!([who], "a request fails at {who}", "{who} 的请求失败");
+    Some(Milestone::new(after(session, refused.answer.as_ref()?.0), MilestoneKind::Outcome, label))
 }
 
 /// The end of the run, unless that comes long after the last answer.
@@ -275,7 +303,7 @@ fn last_answer(session: &dyn Session, end: Cursor) -> Cursor {
 fn ending(session: &dyn Session, end: Cursor) -> Vec<Milestone> {
     let history = session.history();
     let (asked, answered) = (history.len(), history.iter().filter(|it| it.answer.is_some()).count());
-    let outcome = |at, label| Milestone { at, kind: MilestoneKind::Outcome, label };
+    let outcome = |at, label| Milestone::new(at, MilestoneKind::Outcome, label);
     if let Some(label) = waiting(session, end) {
         return vec![outcome(end, label)];
     }
@@ -295,20 +323,24 @@ fn fullest_picture(session: &mut dyn Session, known: &[Milestone]) -> Option<Mil
     let at = session.cursor();
     let is_apart = known.iter().all(|it| it.at.time.0.abs_diff(at.time.0) > session.scenario().pace.0 / 2);
     let is_over = known.iter().any(|it| it.kind == MilestoneKind::Outcome && it.at <= at);
-    (is_apart && !is_over)
-        .then(|| Milestone { at, kind: MilestoneKind::Outcome, label: told!("under way", "进行中") })
+    (is_apart && !is_over).then(|| Milestone::new(at, MilestoneKind::Outcome, told!("under way", "进行中")))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use netsplit_run::{Progress, gallery, open_unhashed};
+    use netsplit_run::{gallery, open_unhashed};
 
-    fn labels(name: &str) -> Vec<String> {
+    fn found(name: &str, main: Option<Time>) -> Vec<Milestone> {
         let mut session = open_unhashed(gallery::find(name).unwrap()).unwrap();
         while session.advance(session.scenario().until, u32::MAX) == Progress::Paused {}
-        let all = milestones(&mut *session);
+        let all = milestones(&mut *session, main);
         assert!(all.is_sorted_by(|one, next| one.at < next.at), "{name}");
+        all
+    }
+
+    fn labels(name: &str) -> Vec<String> {
+        let all = found(name, None);
         all.iter().map(|it| format!("{} {}", it.at.time.0 / 1_000_000, it.label.en)).collect()
     }
 
@@ -334,7 +366,7 @@ mod tests {
             labels("paxos/outvoted"),
             [
                 "90 n1, n2 crash",
-                "395 before the repair",
+                "395 during the fault",
                 "400 n1, n2 restart",
                 "578 2 of 3 requests answered",
                 "700 knows the value: 5 nodes",
@@ -345,11 +377,24 @@ mod tests {
 
     #[test]
     fn a_scenario_without_faults_has_its_refusal_or_the_moment_of_its_thumbnail() {
-        assert_eq!(labels("two-phase-commit/one-no")[0], "77 c1 gets a no");
+        assert_eq!(labels("two-phase-commit/one-no")[0], "77 a request fails at c1");
         assert_eq!(
             labels("mutual-exclusion/token-ring"),
             ["155 under way", "210 3 of 3 requests answered", "400 the end"]
         );
+    }
+
+    #[test]
+    fn the_main_moment_is_the_chosen_one_or_else_the_failure() {
+        let main = |name, millis: Option<u64>| {
+            let all = found(name, millis.map(|it| Time::ZERO + Span::millis(it)));
+            Vec::from_iter(all.into_iter().filter(|it| it.is_main).map(|it| it.label.en))
+        };
+        assert_eq!(main("raft/minority-partition", Some(1150)), ["leader: n2, n3"]);
+        assert_eq!(main("raft/minority-partition", Some(900)), ["main moment"]);
+        assert_eq!(main("primary-backup/replica-lag", None), ["not read-your-writes"]);
+        assert_eq!(main("raft/vote-not-durable", Some(250)), ["main moment"]);
+        assert!(main("raft/calm", None).is_empty());
     }
 
     #[test]

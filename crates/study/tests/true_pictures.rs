@@ -7,8 +7,10 @@ use netsplit_run::{Cursor, Progress, Session, gallery, open_unhashed};
 use netsplit_sim::NodeId;
 use netsplit_sim::card::Item;
 use netsplit_sim::trace::Fate;
+use netsplit_study::internal::wrong_facts;
 use netsplit_study::picture::internal::{BeforeCrashes, Logs, PictureHistory, of_kind, opening};
 use netsplit_study::picture::{cards, requests};
+use netsplit_study::why::Failure;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -131,4 +133,44 @@ fn what_is_drawn_as_chosen_has_had_a_majority() {
         }
     }
     assert!(values > 100 && slots > 100, "{values} values, {slots} slots");
+}
+
+#[test]
+fn what_a_chain_draws_as_committed_is_the_same_at_every_server_that_has_it() {
+    let mut compared = 0;
+    for name in gallery::entries().map(|entry| entry.full_name()).filter(|it| it.starts_with("chain-replication/")) {
+        let mut session = open(&name);
+        while session.cursor().events < EVENTS && play(&mut *session, 1) {
+            let picture = of_kind(&*session, opening(&*session), &mut PictureHistory::default());
+            let Some(Body::Pipeline(pipeline)) = picture.map(|it| it.body) else { continue };
+            let disks =
+                Vec::from_iter(session.nodes().iter().filter_map(|it| session.state(it.id)).map(|it| it.durable));
+            for index in 0..pipeline.watermark.map_or(0, |(count, _)| count) {
+                let updates: Vec<&Value> = disks.iter().filter_map(|disk| disk["history"].get(index)).collect();
+                assert!(
+                    updates.windows(2).all(|it| it[0] == it[1]),
+                    "{name} at {}: {updates:?}",
+                    session.cursor().time
+                );
+                compared += updates.len();
+            }
+        }
+    }
+    assert!(compared > 1_000, "{compared}");
+}
+
+fn marked(name: &str, culprit: Option<NodeId>) -> Vec<String> {
+    let mut session = open(name);
+    session.advance(session.scenario().until, u32::MAX);
+    let failure = Failure::all(&*session).remove(0);
+    let facts = wrong_facts(&failure, culprit);
+    facts.iter().map(|it| format!("{} {}", session.names()[it.node.index()], it.text)).collect()
+}
+
+#[test]
+fn a_node_that_did_right_is_not_marked() {
+    assert_eq!(marked("paxos/own-value", Some(NodeId(1))), ["n2 accepted blue in ballot 2.2"]);
+    assert_eq!(marked("lock/no-fencing", None), ["r1 accepted the older token 1"]);
+    assert_eq!(marked("ben-or/decides-at-f", Some(NodeId(2))), ["p1 decided 0", "p3 decided 1"]);
+    assert_eq!(marked("raft/vote-not-durable", None), ["n1 became leader of term 1", "n2 became leader of term 1"]);
 }

@@ -1,6 +1,7 @@
 //! The moments that matter in a scenario, and the way to the next one.
 
 use super::{Lab, MOST_AT_ONCE};
+use crate::app::best_scenarios;
 use netsplit_scenario::internal::is_sandbox;
 use netsplit_scenario::{Cursor, Progress, Session, open_unhashed};
 use netsplit_study::internal::{Milestone, milestones};
@@ -21,9 +22,7 @@ pub(super) enum Milestones {
 impl Lab {
     /// Whether the run goes as its scenario plans it. People's own code changes with every key, and may be slow.
     pub fn follows_plan(&self) -> bool {
-        let can = self.capabilities();
-        let is_built_in = can.can_replay && !can.can_edit_source && !can.needs_runtime;
-        is_built_in && self.session.interventions().is_empty() && !is_sandbox(self.session.scenario())
+        self.is_built_in() && self.session.interventions().is_empty() && !is_sandbox(self.session.scenario())
     }
 
     /// Goes on finding the milestones, but no longer than `enough` says. True when they have just been found.
@@ -43,7 +42,8 @@ impl Lab {
                 return false;
             }
         }
-        self.milestones = Milestones::Found(milestones(&mut **second));
+        let main = best_scenarios::main_moment(second.scenario());
+        self.milestones = Milestones::Found(milestones(&mut **second, main));
         true
     }
 

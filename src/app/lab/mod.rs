@@ -212,6 +212,11 @@ impl Lab {
     pub fn capabilities(&self) -> Capabilities {
         Capabilities::of(self.session.scenario())
     }
+    /// Whether it runs a protocol of the catalogue, and not somebody's own code or log.
+    pub fn is_built_in(&self) -> bool {
+        let can = self.capabilities();
+        can.can_replay && !can.can_edit_source && !can.needs_runtime
+    }
     /// Shows only what `direction` shows, under its names.
     pub fn direct(&mut self, direction: Direction, language: Language) {
         self.names = direction.names(&*self.session, |name| language.either(name));

@@ -45,10 +45,13 @@ pub(crate) fn middle(app: &App) -> Html {
     let (lab, language) = (&state.lab, state.ui.language);
     let bare = state.ui.embedded || state.ui.presenting;
     let (filled, is_diagram) = (state.middle(), state.picture() == PictureKind::Diagram);
+    let scenario = lab.session().scenario();
+    // The scenario's texts keep their room when its plan is dropped, so that the figure stays still.
+    let outdated = (!lab.cancelled().is_empty()).then_some("outdated");
     html! {
         <main class="middle">
             // There is always a heading, if only for those who listen.
-            if bare { <h1 class="hidden">{ describe::title(lab.session().scenario(), language) }</h1> }
+            if bare { <h1 class="hidden">{ describe::title(scenario, language) }</h1> }
             { trouble(app, Place::Address) }
             { trouble(app, Place::Link) }
             { super::program::notice(app) }
@@ -57,6 +60,7 @@ pub(crate) fn middle(app: &App) -> Html {
                     if state.is_drawing() {
                         <super::drawing::DrawingPanel />
                     } else {
+                        if state.has_title() { <h2 class={classes!("figure-title", outdated)}>{ describe::title(scenario, language) }</h2> }
                         { narration(app) }
                         <div class="figure-row">
                             if state.has_inboxes() { <super::inboxes::Inboxes /> }
@@ -69,7 +73,9 @@ pub(crate) fn middle(app: &App) -> Html {
                     if lab.editing {
                         { network(app) }
                     } else {
-                        { caption(app) }
+                        if state.has_caption() {
+                            <p class={classes!("figure-caption", outdated)} role="note" tabindex="0">{ describe::watch(scenario, language) }</p>
+                        }
                         { gathered(app, lab, language) }
                         if !state.ui.welcome { { to_try(app, lab, language) } }
                         { super::own_run::line(app) }
@@ -96,27 +102,10 @@ fn narration(app: &App) -> Html {
     let lacks_room = lab.is_logs(state.picture()) && height.is_some_and(|it| it < LOWEST_WITH_HEADLINE);
     if state.story().is_some() || (lab.has_headline(state.picture()) && !lacks_room) {
         // The empty line keeps the room for the switch.
-        return html! { if picture_switch::is_shown(&state) { <p class="narration" /> } };
+        return html! { if picture_switch::is_shown(&state) && !state.has_title() { <p class="narration" /> } };
     }
     let told = describe::narration(lab, state.is_figure_only(), language);
     html! { <p class="narration" data-narration="">{ told.unwrap_or_else(|| language.of(word::NOTHING_YET).to_owned()) }</p> }
-}
-
-/// The scenario's own text, unless a panel has it. It keeps its room when the plan is dropped, so that the figure stays still.
-fn caption(app: &App) -> Html {
-    let state = app.state();
-    let (scenario, ui) = (state.lab.session().scenario(), &state.ui);
-    let text = describe::watch(scenario, ui.language);
-    let is_elsewhere = ui.left_open || state.lesson.is_some() || ui.welcome || ui.embedded || ui.presenting;
-    if text.is_empty() || is_elsewhere || state.is_drawing() || state.has_inboxes() {
-        return Html::default();
-    }
-    let is_outdated = !state.lab.cancelled().is_empty();
-    html! {
-        <p class={classes!("figure-caption", is_outdated.then_some("outdated"))} role="note" tabindex="0">
-            <strong>{ describe::title(scenario, ui.language) }</strong>{ " " }{ text }
-        </p>
-    }
 }
 
 /// The diagram or the table: below the cluster, or in its place.

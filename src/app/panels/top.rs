@@ -26,9 +26,8 @@ pub(crate) fn top_bar(app: &App) -> Html {
         Some(lesson) => (language.either(&lesson.lesson().title).to_owned(), Command::Lessons),
         None => (describe::title(state.lab.session().scenario(), language).to_owned(), Command::Gallery),
     };
-    let can = state.lab.capabilities();
-    let is_built_in = can.can_replay && !can.can_edit_source && !can.needs_runtime;
-    let protocol = Some(language.of(state.lab.about().title)).filter(|name| is_built_in && !title.starts_with(name));
+    let protocol =
+        Some(language.of(state.lab.about().title)).filter(|name| state.lab.is_built_in() && !title.starts_with(name));
     html! {
         <header class="top">
             { brand() }

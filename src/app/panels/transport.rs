@@ -76,7 +76,7 @@ fn next_moment(app: &App, lab: &Lab, language: Language) -> Html {
     html! {
         <button type="button" class="button next-moment" onclick={run(app, command)} title={command.title(language)}
             aria-label={language.of(command.word())} aria-description={next.map(str::to_owned)} aria-keyshortcuts={command.aria_keys()}
-            disabled={next.is_none()} data-action="next-moment">
+            disabled={next.is_none()} data-action="next-moment" data-main={lab.next_milestone().is_some_and(|it| it.is_main).then_some("")}>
             { icon(Icon::NextMoment) }<span>{ language.of(command.word()) }</span>
         </button>
     }

@@ -10,7 +10,7 @@ use netsplit_exchange::internal::Sequence;
 use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::{Cursor, Session, View};
 use netsplit_sim::NodeId;
-use netsplit_study::internal::{Conflict, Story, contradiction_of, story_of};
+use netsplit_study::internal::{Conflict, Story, contradiction_of, story_of, wrong_facts};
 use netsplit_study::why::{DEADLOCK, Explanation, Failure};
 use netsplit_text::{Bilingual, Words, told, words};
 use std::collections::BTreeMap;
@@ -44,7 +44,11 @@ impl WhyState {
             let shown = violation.evidence.iter().filter_map(|piece| piece.event.some());
             why.lit = Lit::of(shown.chain([violation.event]).collect(), trace);
             // Judging a consistency model may be slow, so that is left to the worker.
-            why.contradiction = Failure::named(lab.session(), name).as_ref().map(contradiction_of);
+            let failure = Failure::named(lab.session(), name);
+            why.contradiction = failure.as_ref().map(contradiction_of);
+            if lab.is_built_in() {
+                why.worded_violation = failure;
+            }
         }
         // A worker that still explains something else would delay this.
         self.worker = self.worker.take().filter(|worker| !worker.is_busy()).or_else(WorkerClient::spawn);
@@ -130,8 +134,20 @@ impl Why {
         (kill.is_crash && !last.is_folded).then_some(Cursor { events: last.event.0 + 1, time: last.at })
     }
 
+    /// The nodes that the picture marks at the cursor, each with a few words.
+    pub fn wrong_nodes(&self, lab: &Lab, language: Language) -> Vec<(NodeId, String)> {
+        let cursor = lab.cursor();
+        let Some(violation) = &self.worded_violation else { return self.conflicts(cursor, language) };
+        let Some(story) = self.story().filter(|_| cursor.events <= self.at.events) else { return Vec::new() };
+        let culprit = story.steps.iter().find(|step| step.is_decisive).and_then(|step| step.node);
+        let passed = wrong_facts(violation, culprit).into_iter().filter(|fact| fact.event.0 < cursor.events);
+        passed
+            .map(|fact| (fact.node, language.pick(Bilingual { en: fact.text.clone(), zh: fact.zh.clone() })))
+            .collect()
+    }
+
     /// The nodes that have a conflicting value at the cursor, each with that value.
-    pub fn conflicts(&self, cursor: Cursor, language: Language) -> Vec<(NodeId, String)> {
+    fn conflicts(&self, cursor: Cursor, language: Language) -> Vec<(NodeId, String)> {
         let Some(story) = self.story().filter(|_| cursor.events <= self.at.events) else { return Vec::new() };
         let passed = &story.steps[..story.steps.partition_point(|step| step.event.0 < cursor.events)];
         // The story's own list holds only at its end. Before that, each node's latest step counts.

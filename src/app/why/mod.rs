@@ -8,7 +8,7 @@ use super::worker_client::WorkerClient;
 use crate::draw::Lit;
 use netsplit_scenario::{Cursor, Link};
 use netsplit_sim::{EventId, NodeId};
-use netsplit_study::why::{Answer, Chain, Explanation, Needs, Passage, StateField, Unanswered, WriteSearch};
+use netsplit_study::why::{Answer, Chain, Explanation, Failure, Needs, Passage, StateField, Unanswered, WriteSearch};
 use netsplit_text::Bilingual;
 
 /// What is asked about.
@@ -83,6 +83,8 @@ pub(crate) struct Why {
     pub autoplay: Option<Autoplay>,
     /// What is wrong. It is known long before the story.
     pub contradiction: Option<Bilingual>,
+    /// The violation, if one of our protocols has it. Its check says what is wrong in words, and the reader has not seen the variables.
+    pub worded_violation: Option<Failure>,
     /// The indexes of the story's steps whose folds are open.
     pub opened: Vec<usize>,
     /// Whether the story has been on the screen since it was asked for.
@@ -201,6 +203,7 @@ impl Why {
             percent: 0,
             autoplay: None,
             contradiction: None,
+            worded_violation: None,
             opened: Vec::new(),
             was_shown: false,
             explanation: None,

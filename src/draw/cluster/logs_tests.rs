@@ -48,7 +48,7 @@ fn logs_show_their_end_or_the_wrong_index_in_groups_and_without_overlaps() {
             symbols: &[],
             lang,
             past: Past::default(),
-            has_caption: false,
+            caption: None,
         };
         let direction = &Direction::default();
         let view = LogsView { logs: &logs, direction };

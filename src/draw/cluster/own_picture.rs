@@ -3,6 +3,7 @@
 use super::ClusterView;
 use super::cards::NodeData;
 use crate::draw::Glance;
+use crate::draw::metrics::Font;
 use crate::draw::scene::{LogsView, Past, Scene, Setting};
 use netsplit_protocols::picture::PictureKind;
 use netsplit_study::picture::internal::{Logs, Partition, of_kind};
@@ -55,7 +56,11 @@ impl ClusterView {
             picked: &self.picked,
             symbols: &self.symbols,
             lang: glance.lang,
-            has_caption: !self.direction.has_caption(),
+            caption: (!self.direction.has_caption()).then_some(if glance.now.has_title {
+                Font::Text
+            } else {
+                Font::Caption
+            }),
             past: Past::default(),
         }
     }

@@ -104,8 +104,8 @@ impl Scene {
             scene.seat_below(&setting.shown(|_| true), room, setting);
             return scene;
         };
-        if setting.has_caption {
-            room = scene.caption(setting.lang.either(&picture.caption(setting.names)), room);
+        if let Some(font) = setting.caption {
+            room = scene.caption(setting.lang.either(&picture.caption(setting.names)), font, room);
         }
         match &picture.body {
             Body::Grid(grid) => grid::lay_out(grid, room, setting, &mut scene),
@@ -236,11 +236,11 @@ impl Scene {
     }
 
     /// Writes the caption at the top of `room`, and returns the room below. That does not depend on the text, so nothing jumps.
-    fn caption(&mut self, text: &str, room: Rect) -> Rect {
+    fn caption(&mut self, text: &str, font: Font, room: Rect) -> Rect {
         let lines = if room.size.x < ONE_LINE { 2 } else { 1 };
-        for (nth, line) in Font::Caption.wrapped(text, room.size.x, lines).into_iter().enumerate() {
+        for (nth, line) in font.wrapped(text, room.size.x, lines).into_iter().enumerate() {
             let at = room.at(0.5, 0.0).plus(point(0.0, CAPTION_LINE * (nth as f64 + 0.3)));
-            self.shapes.push(Shape::text(line, at, Align::Middle, Font::Caption, Colour::Text));
+            self.shapes.push(Shape::text(line, at, Align::Middle, font, Colour::Text));
         }
         room.below(CAPTION_LINE * lines as f64 + 6.0)
     }

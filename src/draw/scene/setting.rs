@@ -33,8 +33,8 @@ pub(crate) struct Setting<'a> {
     pub symbols: &'a [Symbol],
     pub lang: Language,
     pub past: Past,
-    /// Whether the picture writes its own caption.
-    pub has_caption: bool,
+    /// The font of the picture's caption. Nothing if a lesson has its own.
+    pub caption: Option<Font>,
 }
 
 impl Setting<'_> {

@@ -222,6 +222,20 @@ impl SpaceTimeView {
         labels
     }
 
+    /// The control point of an arrow that is bent. Steps stand on a grid, so there an arrow often runs exactly through an event.
+    pub(super) fn detour(&self, flight: &Flight) -> Option<Point> {
+        let is_roomy = self.topic.is_some() && self.rows.flights.len() <= QUIET && self.rows.dots.len() <= SPARSE;
+        if is_roomy { flight.detour(self.rows.dots.iter().map(|dot| dot.at)) } else { None }
+    }
+
+    /// The point at a share of an arrow's way.
+    pub(super) fn arrow_point(&self, flight: &Flight, share: f64) -> Point {
+        match self.detour(flight) {
+            Some(control) => flight.from.along_curve(control, flight.to, share),
+            None => flight.from.toward(flight.to, share),
+        }
+    }
+
     /// Whether the large diagram has too many messages to label each.
     pub(super) fn is_busy(&self) -> bool {
         self.is_large && self.topic.is_none() && self.has_many_messages
@@ -334,11 +348,10 @@ impl SpaceTimeView {
                 has_names: false,
             })
         };
-        shares.flat_map(|share| around(from.toward(to, share))).collect()
+        shares.flat_map(|share| around(self.turned(self.arrow_point(flight, share)))).collect()
     }
 
     fn on_arrow<'a>(&self, flight: &Flight, phrase: &'a Phrase) -> Vec<Place<'a>> {
-        let (from, to) = (self.turned(flight.from), self.turned(flight.to));
         let place = |anchor: Point| Place {
             phrase,
             at: anchor.minus(point(phrase.width / 2.0, 0.0)),
@@ -346,7 +359,7 @@ impl SpaceTimeView {
             covers_arrows: true,
             has_names: false,
         };
-        self.label_shares(flight).into_iter().map(|share| place(from.toward(to, share))).collect()
+        self.label_shares(flight).into_iter().map(|share| place(self.turned(self.arrow_point(flight, share)))).collect()
     }
 
     /// Labels stand between the lanes, and at the front of a message in flight.
@@ -376,7 +389,10 @@ impl SpaceTimeView {
             least: self.turned(point(x - FOLD_LENGTH.x / 2.0, self.size.y - FOLD_LENGTH.y)),
             most: self.turned(point(x + FOLD_LENGTH.x / 2.0, self.size.y)),
         };
-        let crosses = |flight: &Flight| area.is_crossed(self.turned(flight.from), self.turned(flight.to));
+        let crosses = |flight: &Flight| {
+            let middle = self.turned(self.arrow_point(flight, 0.5));
+            area.is_crossed(self.turned(flight.from), middle) || area.is_crossed(middle, self.turned(flight.to))
+        };
         [area.least, area.most, place.anchor].into_iter().all(|corner| field.holds(corner))
             && !(self.is_large && self.scale().breaks().any(|(_, x)| area.meets(fold_length(x))))
             && (covers_events || !self.rows.dots.iter().any(|dot| around.holds(self.turned(dot.at))))

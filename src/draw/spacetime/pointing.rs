@@ -61,11 +61,12 @@ impl SpaceTimeView {
         stamped.or_else(|| nearest(near)).map(Thing::Event)
     }
     fn message_at(&self, pointer: Point) -> Option<Thing> {
-        let near = self
-            .rows
-            .flights
-            .iter()
-            .map(|flight| ((flight.id, flight.name), pointer.distance_to_stretch(flight.from, flight.to) * 1.4));
+        let near = self.rows.flights.iter().map(|flight| {
+            let middle = self.arrow_point(flight, 0.5);
+            let distance =
+                pointer.distance_to_stretch(flight.from, middle).min(pointer.distance_to_stretch(middle, flight.to));
+            ((flight.id, flight.name), distance * 1.4)
+        });
         nearest(near).map(|(id, name)| Thing::Message(id, name))
     }
 }

@@ -9,7 +9,7 @@ use crate::draw::scale::Scale;
 use crate::draw::surface::Align;
 use crate::draw::{Glance, Palette, Surface, Thing, signs, wording};
 use netsplit_scenario::internal::Capabilities;
-use netsplit_study::internal::MilestoneKind;
+use netsplit_study::internal::{Milestone, MilestoneKind};
 
 /// The height kept free above it for marks, in pixels.
 const HEAD: f64 = 11.0;
@@ -142,7 +142,7 @@ impl Painter<'_> {
         self.surface.fill(&self.palette.danger);
     }
 
-    /// A dot on the line for each, and its label above. The one that was reached last stands out.
+    /// A dot on the line for each, and its label above. The one that was reached last stands out, and the main one is filled.
     fn milestones(&self) {
         let (surface, palette, base) = (self.surface, self.palette, self.base());
         let ink = |kind: MilestoneKind| match kind {
@@ -150,9 +150,10 @@ impl Painter<'_> {
             MilestoneKind::Failure => &palette.danger,
             MilestoneKind::Repair | MilestoneKind::Outcome => &palette.accent,
         };
+        let fill = |milestone: &Milestone| if milestone.is_main { ink(milestone.kind) } else { &palette.surface };
         for milestone in &self.view.milestones {
             surface.disc(self.scale.x(milestone.at.time), base, 3.0);
-            surface.fill(&palette.surface);
+            surface.fill(fill(milestone));
             surface.stroke(ink(milestone.kind), 1.5);
         }
         for label in &self.view.labels {
@@ -167,12 +168,14 @@ impl Painter<'_> {
             );
             surface.stroke(ink(milestone.kind), 1.0);
             surface.rounded(label.left, LABELS.start, label.width, LABELS.end - LABELS.start, 4.0);
-            surface.fill(&palette.surface);
+            surface.fill(fill(milestone));
             surface.stroke(
                 if is_current { ink(milestone.kind) } else { &palette.line },
                 if is_current { 1.5 } else { 1.0 },
             );
-            let (font, text) = if is_current {
+            let (font, text) = if milestone.is_main {
+                (&palette.fonts.small_strong, &palette.surface)
+            } else if is_current {
                 (&palette.fonts.small_strong, &palette.text)
             } else {
                 (&palette.fonts.small, &palette.muted)

@@ -164,8 +164,8 @@ impl Row<'_> {
         let (Some((rect, _)), Some(node)) = (&mut self.value, self.step.node) else { return };
         let (usual, x, y) = (*rect, columns.x(node), self.y);
         let (mark, aside) = (Rect { centre: (x, y), width: 14.0, height: 14.0 }, usual.width / 2.0 + 10.0);
-        // Further away, there is room between an arrow that arrives and one that leaves.
-        let shifts = [0.0, aside - 20.0, aside, aside + 14.0, aside + 28.0].into_iter().flat_map(|it| [it, -it]);
+        // Further away, it would seem to be the value of the next node.
+        let shifts = [0.0, aside - 20.0, aside].into_iter().flat_map(|it| [it, -it]);
         let centres =
             [0.0, -LINE, LINE].into_iter().flat_map(|down| shifts.clone().map(move |right| (x + right, y + down)));
         let others = centres.map(|centre| Rect { centre, ..usual }.within(columns.left, columns.right));

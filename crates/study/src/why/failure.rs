@@ -49,6 +49,8 @@ pub struct Failure {
     clauses: Vec<(Bilingual, Vec<EventId>)>,
     /// The facts that show it.
     pub(super) evidence: Vec<Sentence>,
+    /// The latest fact of a violation, at each node of which the check says it.
+    final_facts: Vec<Evidence>,
     /// The requests that have the wrong answers or none, by the events of their invocations.
     pub(super) requests: Vec<EventId>,
     /// The variables or parts of them that a check of programs is about.
@@ -145,6 +147,7 @@ impl Failure {
             told,
             clauses,
             evidence,
+            final_facts: Vec::new(),
             requests,
             places,
             is_liveness: false,
@@ -170,6 +173,8 @@ impl Failure {
                 None => groups.push((what, is_quote, vec![piece])),
             }
         }
+        let latest = groups.iter().max_by_key(|(.., pieces)| pieces.iter().map(|piece| piece.event.some()).max());
+        failure.final_facts = latest.iter().flat_map(|(.., pieces)| pieces).copied().cloned().collect();
         for (what, is_quote, pieces) in groups {
             // A script's evidence has only its node's latest event.
             let events = if reads.is_some() { Vec::new() } else { pieces.iter().map(|piece| piece.event).collect() };
@@ -299,9 +304,9 @@ impl Failure {
     }
 
     /// What a check says of the node of an event, if that is short enough to stand beside the node: "decided 1".
-    pub(super) fn short_fact(&self, event: EventId) -> Option<Bilingual> {
+    pub(super) fn short_fact(&self, event: EventId, node: Option<NodeId>) -> Option<Bilingual> {
         let Kind::Invariant(violation) = &self.kind else { return None };
-        let fact = violation.evidence.iter().find(|it| it.event == event)?;
+        let fact = violation.evidence.iter().find(|it| it.event == event && Some(it.node) == node)?;
         (fact.text.chars().count() <= SHORT_FACT).then(|| Bilingual { en: fact.text.clone(), zh: fact.zh.clone() })
     }
 
@@ -463,4 +468,18 @@ fn recorded_sentence(reason: &str) -> Bilingual {
 /// What went wrong, in a sentence. It takes no replay.
 pub fn contradiction_of(failure: &Failure) -> Bilingual {
     failure.sentence(&|_| None)
+}
+
+/// The facts that complete a violation, and the last one of the `culprit`, at which a bug has acted. There is one for each node.
+/// The other facts tell what had rightly happened before.
+pub fn wrong_facts(failure: &Failure, culprit: Option<NodeId>) -> Vec<&Evidence> {
+    let Kind::Invariant(violation) = &failure.kind else { return Vec::new() };
+    let of_culprit = violation.evidence.iter().rfind(|fact| Some(fact.node) == culprit);
+    let mut facts: Vec<&Evidence> = Vec::new();
+    for fact in failure.final_facts.iter().chain(of_culprit) {
+        if facts.iter().all(|known| known.node != fact.node) {
+            facts.push(fact);
+        }
+    }
+    facts
 }

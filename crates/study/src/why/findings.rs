@@ -214,7 +214,7 @@ impl<'a> Findings<'a> {
             step.is_decisive = decisive.as_ref().is_some_and(|(number, _)| *number == step.number);
             step.is_trigger = triggers.contains(&step.number);
             // A check in Rust names no variable, so a change that is merely needed must not pass for the wrong value.
-            if let Some(fact) = failure.short_fact(step.event).filter(|_| is_unnamed) {
+            if let Some(fact) = failure.short_fact(step.event, step.node).filter(|_| is_unnamed) {
                 (step.value, step.fact) = (String::new(), fact);
                 step.effects.iter_mut().for_each(|effect| effect.is_disputed = false);
             }

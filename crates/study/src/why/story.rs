@@ -87,7 +87,7 @@ pub struct StoryStep {
     pub handler: Bilingual,
     /// The number and the text of the line of code that made the change or sent the message.
     pub line: Option<(u32, String)>,
-    /// Whether the node crashes, or starts again after a crash.
+    /// Whether the node crashes, or starts again after a crash that is no step of its own.
     pub is_crash: bool,
     /// Whether it cuts a link or partitions the network.
     pub is_cut: bool,

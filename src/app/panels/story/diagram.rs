@@ -29,10 +29,13 @@ pub(super) fn Diagram() -> Html {
     let decisive = steps
         .iter()
         .find(|step| step.is_decisive)
-        .or(steps.iter().find(|step| step.is_conflict))
+        .or(steps.iter().rfind(|step| step.is_conflict))
         .map(|step| step.event);
-    use_effect_with((chosen.or(decisive), state.ui.story_width), |(shown, _)| {
+    let end = if chosen.is_none() && !browser::is_small() { events.last().copied() } else { None };
+    use_effect_with((chosen.or(decisive), state.ui.story_width), move |(shown, _)| {
         if let Some(event) = shown {
+            // Coming from the end, it has as much as fits of what the decisive step has led to.
+            end.into_iter().for_each(reveal);
             reveal(*event);
         }
     });

@@ -61,7 +61,7 @@ pub(super) fn story(app: &App) -> Html {
             <div class="story-banner" data-alarm={name}>
                 <div class="story-said" role="alert">
                     <h2>{ title }</h2>
-                    <code class="large-only">{ for sequence.map(Sequence::values) }</code>
+                    if why.worded_violation.is_none() { <code class="large-only">{ for sequence.map(Sequence::values) }</code> }
                     { for assumptions::excuse(app) }
                     if let Some(cause) = cause { <p>if has_bug { { language.of(THE_BUG) } }<span data-story-cause="">{ cause }</span></p> }
                 </div>

@@ -63,7 +63,8 @@ pub(super) fn lay_out(
             scene.shapes.push(Shape::filled(rect, 16.0, Colour::PaleTone(tone)));
             outlines.push(Shape::Box { rect, corner: 16.0, fill: None, pen: Some(pen) });
         }
-        let x = parts.iter().copied().reduce(Rect::union).unwrap_or(band).middle.x;
+        // Between two parts, the name would stand at a node that is no member.
+        let x = parts.first().unwrap_or(&band).middle.x;
         let y = band.middle.y + side * (size.y / 2.0 + REACH + NAME / 2.0 - 2.0);
         // An empty set is worth naming only if it is about a value.
         if !parts.is_empty() || first_value(set.name).is_some() {

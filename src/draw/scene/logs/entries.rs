@@ -111,7 +111,13 @@ impl Table<'_> {
         let text = if (self.window.start..=self.window.end).contains(&next) {
             let mut points = vec![point(x, top)];
             for (nth, row) in self.rows.iter().enumerate() {
-                let Some(own) = row.first_conflicting().filter(|own| *own < next && !logs.has_slots) else { continue };
+                let Some(own) = row
+                    .first_conflicting()
+                    .or(logs.uncommitted_wrong_at(row))
+                    .filter(|own| *own < next && !logs.has_slots)
+                else {
+                    continue;
+                };
                 let [above, below] = [-0.5, 0.5].map(|side| self.y(nth) + side * self.cell.y);
                 // The row above may have made the same detour.
                 if points.pop_if(|last| (last.y - above).abs() < 0.5).is_none() {

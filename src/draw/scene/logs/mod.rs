@@ -42,11 +42,16 @@ impl Scene {
         let mut scene = Scene { seats: vec![None; setting.names.len()], ..Scene::default() };
         let (logs, is_built_in) = (view.logs, view.logs.caption.is_some());
         let mut room = Rect::from_corner(Point::default(), size).grown(if is_built_in { -8.0 } else { -3.0 });
-        if let Some(caption) = logs.caption.as_ref().filter(|_| setting.has_caption && size.y >= 280.0) {
+        if let (Some(caption), Some(font)) = (&logs.caption, setting.caption)
+            && size.y >= 280.0
+        {
             // These captions are long, so they get two lines sooner than others do.
             let width = if room.size.x < WIDE.1 { room.size.x.min(WIDE.0) } else { room.size.x };
-            let rest = scene
-                .caption(setting.lang.either(caption), Rect { size: point(width, room.size.y), ..room }.below(4.0));
+            let rest = scene.caption(
+                setting.lang.either(caption),
+                font,
+                Rect { size: point(width, room.size.y), ..room }.below(4.0),
+            );
             room = room.below(room.size.y - rest.size.y);
         }
         let mut rows: Vec<&LogRow> = logs.rows.iter().filter(|row| setting.shows(row.node)).collect();
@@ -148,7 +153,7 @@ impl<'a> Table<'a> {
             _ => 0.0,
         });
         // A marked entry says more than a tag, which then has only the room that is left.
-        let tag = |row: &LogRow| setting.tag(row.node).map_or(0.0, |it| wrong::size(it).x + GAP);
+        let tag = |row: &LogRow| setting.tag(row.node).map_or(0.0, |it| wrong::size(it).x.min(wrong::WIDEST) + GAP);
         let tags = if is_wide && !is_ring && view.logs.wrong.is_none() { widest(&tag) } else { 0.0 };
         Table {
             view,

@@ -1,4 +1,4 @@
-//! The messages of a round. An arrow grows while its message travels. If that is lost, it ends in a cross at its receiver.
+//! The messages of a round. An arrow grows while its message travels. If that is lost, it ends in a cross.
 //! A lie that is not counted ends at a bar.
 
 use super::marks::{Boxes, DOT, phrase};
@@ -61,15 +61,13 @@ pub(super) fn lay_out(panel: &Panel, boxes: &Boxes, behind_marks: usize, setting
     }
     scene.shapes.splice(behind_marks..behind_marks, shapes);
     labelled.iter().for_each(|(_, it)| it.label(panel.area, setting, scene));
-    if let Some(node) = followed
-        && !panel.is_faded
-    {
+    if let Some(node) = followed {
         let name = setting.name(node);
         let mut note = setting.lang.pick(told!(
             "Where all send to all, only what {name} hears is drawn",
             "两两互发的阶段只画出发给 {name} 的箭头"
         ));
-        if Font::SmallStrong.width(&note) >= panel.area.size.x {
+        if panel.is_faded || Font::SmallStrong.width(&note) >= panel.area.size.x {
             note = setting.lang.pick(told!("Some arrows are left out", "略去了部分箭头"));
         }
         let places = [0.5, 1.2].map(|up| panel.area.at(0.5, 1.0).minus(point(0.0, up * BAND)));
@@ -116,11 +114,14 @@ impl<'a> Placed<'a> {
         let (start, end) = ways.into_iter().find(|(start, end)| !is_blocked(*start, *end, 2.0)).unwrap_or(ways[0]);
         let count = column.marks.get(&arrow.name.to).and_then(|it| it.count.as_ref());
         let is_ignored = arrow.is_lie && count.is_some_and(|it| !it.from.contains(&arrow.name.from));
+        let has_arrived_there = |it: &PhaseArrow| it.name.to == arrow.name.to && it.progress == Progress::Arrived;
         let tip = match arrow.progress {
             Progress::Arrived if is_ignored => start.toward(end, 0.75),
             Progress::Arrived => end,
             // A message that has just left shows its direction, and one that is nearly there must not seem to have arrived.
             Progress::InFlight(part) => start.toward(end, 0.15 + 0.6 * part as f64 / 1_000.0),
+            // At the receiver, the cross would seem to end the arrows that have arrived.
+            Progress::Lost if column.arrows.iter().any(has_arrived_there) => start.toward(end, 0.82),
             Progress::Lost => {
                 let mut tip = to.at(0.0, 0.5).minus(point(2.0 * CROSS, 0.0));
                 while tip.x > start.x + 3.0 * CROSS && is_blocked(start, tip, 8.0) {
@@ -176,8 +177,18 @@ impl<'a> Placed<'a> {
             let distance = (across.x.abs() * size.x + across.y.abs() * size.y) / 2.0 + 6.0;
             let beside =
                 |share: f64| [distance, -distance].map(|it| self.start.toward(self.tip, share).plus(across.times(it)));
-            let mut places = shares.into_iter().flat_map(beside).map(|middle| Rect { middle, size });
-            let Some(rect) = places.find(|it| is_clear(*it, area, scene)) else { continue };
+            let places = shares.into_iter().flat_map(beside).map(|middle| Rect { middle, size });
+            // On the lane of another node, it would seem to say what that node has done.
+            let others = || {
+                scene
+                    .seats
+                    .iter()
+                    .flatten()
+                    .map(|seat| seat.rect.middle.y)
+                    .filter(|y| (y - self.start.y).abs() > HEIGHT)
+            };
+            let is_on_lane = |it: &Rect| others().any(|y| (y - it.middle.y).abs() < HEIGHT);
+            let Some(rect) = places.filter(|it| is_clear(*it, area, scene)).min_by_key(is_on_lane) else { continue };
             if let Some(message) = scene.messages.iter_mut().flatten().find(|it| it.id == self.arrow.id) {
                 message.label = Some(rect);
             }

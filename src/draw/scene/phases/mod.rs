@@ -63,6 +63,12 @@ pub(super) fn lay_out(phases: &Phases, room: Rect, setting: &Setting, scene: &mu
     let band = if has_bands { BAND } else { 0.0 };
     let top = room.corner().plus(point(0.0, band + 2.0 * HEADING));
     let lanes = Lanes::new(phases, Rect::between(top, room.at(1.0, 1.0).minus(point(0.0, band))), setting, scene);
+    // A partition is in force only at this moment, so its break stands between the nodes, and not in the past rounds.
+    // It would strike out their roles.
+    let nodes: Vec<_> = lanes.rows.iter().map(|(node, _)| *node).collect();
+    if phases.roles.is_empty() {
+        scene.divide(&nodes, Rect::between(top, point(lanes.left, room.at(1.0, 1.0).y - band)), setting);
+    }
     let mut room = Rect::between(point(lanes.left, room.corner().y), room.at(1.0, 1.0));
     if !setting.picked.is_empty() {
         if room.size.x < 2.0 * GROUPS {

@@ -10,8 +10,10 @@ use crate::draw::surface::Align;
 use netsplit_sim::card::{text, words};
 use netsplit_sim::{NodeId, Time};
 
-/// The offset that is drawn half way to the plot's edge, in nanoseconds. No offset reaches the edge.
-const HALF_OFFSET: f64 = 20e6;
+/// Offsets up to this one are drawn to scale, so that a steady drift is a straight line. In nanoseconds.
+const TO_SCALE: f64 = 60e6;
+/// Their share of the plot. All larger offsets share the rest, and none reaches the edge.
+const SCALED_SHARE: f64 = 0.85;
 /// The tones of the clocks that are corrected, in turn.
 const TONES: [usize; 6] = [2, 1, 3, 4, 5, 6];
 /// Curves that agree are so far apart, so that each can be seen. All lengths are in pixels.
@@ -19,6 +21,13 @@ const APART: f64 = 4.0;
 /// Between closer curves, a message has no arrow.
 const SHORTEST: f64 = 40.0;
 const LINE: f64 = 18.0;
+
+/// How far above the line of zero an offset is drawn, from -1 to 1.
+fn height(offset: i64) -> f64 {
+    let size = offset.unsigned_abs() as f64 / TO_SCALE;
+    let share = if size <= 1.0 { SCALED_SHARE * size } else { 1.0 - (1.0 - SCALED_SHARE) / size };
+    share.copysign(offset as f64)
+}
 
 pub(super) fn add(lanes: &[LaneLayout], labels: &mut Labels, shapes: &mut Vec<Shape>) {
     let Some(&LaneLayout { ruler, scale, setting, .. }) = lanes.first() else { return };
@@ -35,9 +44,7 @@ pub(super) fn add(lanes: &[LaneLayout], labels: &mut Labels, shapes: &mut Vec<Sh
         let ink = if lane.arrivals.is_some() { Colour::Tone(TONES[clients % TONES.len()]) } else { Colour::Text };
         clients += usize::from(lane.arrivals.is_some());
         let base = zero + APART * (rect.middle.y - zero) / (plot.size.y / 3.0).max(1.0);
-        let place = |&(time, offset): &(Time, i64)| {
-            point(scale.x_unclamped(time), base - reach * offset as f64 / (offset.unsigned_abs() as f64 + HALF_OFFSET))
-        };
+        let place = |&(time, offset): &(Time, i64)| point(scale.x_unclamped(time), base - reach * height(offset));
         let mut end = None;
         for curve in &lane.curves {
             let points = between(&curve.iter().map(place).collect::<Vec<_>>(), left, now);
@@ -61,10 +68,9 @@ pub(super) fn add(lanes: &[LaneLayout], labels: &mut Labels, shapes: &mut Vec<Sh
         }
     }
 
-    for (word, side) in [
-        (words("↑ ahead, not to scale", "↑ 偏快，未按比例"), -1.0),
-        (words("↓ behind, not to scale", "↓ 偏慢，未按比例"), 1.0),
-    ] {
+    for (word, side) in
+        [(words("↑ ahead, to scale up to 60 ms", "↑ 偏快，60 ms 以内按比例"), -1.0), (words("↓ behind", "↓ 偏慢"), 1.0)]
+    {
         let at = point(left + 6.0, zero + side * 0.8 * reach);
         let label = Shape::text(setting.lang.of(word).to_owned(), at, Align::Start, Font::Name, Colour::Muted);
         let Some(rect) = label.label_rect() else { continue };

@@ -71,12 +71,25 @@ impl Painter<'_> {
 
     pub(super) fn flight_lines<'f>(&self, flights: impl Iterator<Item = &'f Flight>, ink: &Ink, width: f64) {
         self.surface.context().begin_path();
-        for Flight { from, to, name, .. } in flights {
-            self.surface.add_line(from.x, from.y, to.x, to.y);
+        for flight in flights {
+            let Flight { from, to, name, .. } = *flight;
+            let detour = self.view.detour(flight);
+            let line = |aside: Point| match detour {
+                Some(control) => {
+                    self.surface.context().move_to(from.x + aside.x, from.y + aside.y);
+                    self.surface.context().quadratic_curve_to(
+                        control.x + aside.x,
+                        control.y + aside.y,
+                        to.x + aside.x,
+                        to.y + aside.y,
+                    );
+                }
+                None => self.surface.add_line(from.x + aside.x, from.y + aside.y, to.x + aside.x, to.y + aside.y),
+            };
+            line(Point::default());
             if name.copy > 0 {
                 // A duplicate is a double line.
-                let aside = to.minus(*from).unit().right().times(DOUBLE);
-                self.surface.add_line(from.x + aside.x, from.y + aside.y, to.x + aside.x, to.y + aside.y);
+                line(to.minus(from).unit().right().times(DOUBLE));
             }
         }
         self.surface.stroke(ink, width);
@@ -88,7 +101,7 @@ impl Painter<'_> {
         let (short, size) =
             if self.is_figure() && !self.view.is_busy() { (self.dot_size() + 1.0, 9.0) } else { (3.5, 6.5) };
         for flight in flights {
-            let along = flight.to.minus(flight.from).unit();
+            let along = flight.to.minus(self.view.detour(flight).unwrap_or(flight.from)).unit();
             match flight.end {
                 End::Open if self.field.has_steps => {
                     signs::arrow_head(self.surface, flight.to.plus(along.times(3.0)), along, size)

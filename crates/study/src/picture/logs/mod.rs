@@ -142,6 +142,11 @@ impl Logs {
         self.wrong.as_ref().filter(|(_, nodes)| nodes.contains(&node)).map(|(index, _)| *index)
     }
 
+    /// The same index, if the row has an entry there that it has not committed.
+    pub fn uncommitted_wrong_at(&self, row: &LogRow) -> Option<u64> {
+        self.wrong_at(row.node).filter(|index| row.entries.iter().any(|it| it.index == *index && !it.is_committed))
+    }
+
     /// Whether votes matter: a node is a candidate, or the latest term has several leaders.
     pub fn has_election(&self) -> bool {
         self.rows.iter().filter(|row| self.leads_latest_term(row)).count() > 1

@@ -103,7 +103,7 @@ pub(in crate::why) fn oddity(
     name: &dyn Fn(EventId) -> Option<Bilingual>,
 ) -> Bilingual {
     if record.received(event).is_some_and(|message| message.is_lie) {
-        return told!(" (the message is a lie)", "（该消息是谎言）");
+        return told!(" (the message that it got is a lie)", "（它收到的消息是谎言）");
     }
     match record
         .oddity(event, &|earlier| name(earlier).is_some())

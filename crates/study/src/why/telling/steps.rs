@@ -105,7 +105,8 @@ impl Teller<'_> {
             reads: read_values(record, outline.code, event),
             changes: self.all_changes(),
             faults: fault.map(|fault| fault.event).into_iter().chain(step.faults.clone()).collect(),
-            is_crash: fault.is_some_and(|fault| fault.is_crash()) || record.crash_before(event).is_some(),
+            is_crash: fault.is_some_and(|fault| fault.is_crash())
+                || record.crash_before(event).is_some_and(|crash| !outline.steps.contains_key(&crash.event)),
             is_cut: fault.is_some_and(|fault| matches!(fault.kind, Cut | Partition) && !fault.is_repair()),
             is_conflict: step.is_conflict,
             is_folded: step.is_folded,
