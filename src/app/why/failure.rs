@@ -140,7 +140,9 @@ impl Why {
         let Some(violation) = &self.worded_violation else { return self.conflicts(cursor, language) };
         let Some(story) = self.story().filter(|_| cursor.events <= self.at.events) else { return Vec::new() };
         let culprit = story.steps.iter().find(|step| step.is_decisive).and_then(|step| step.node);
-        let passed = wrong_facts(violation, culprit).into_iter().filter(|fact| fact.event.0 < cursor.events);
+        let passed = wrong_facts(violation, culprit)
+            .into_iter()
+            .filter(|fact| fact.event.min(violation.event).0 < cursor.events);
         passed
             .map(|fact| (fact.node, language.pick(Bilingual { en: fact.text.clone(), zh: fact.zh.clone() })))
             .collect()
