@@ -15,7 +15,7 @@ use crate::Failure;
 
 /// Compiles nothing after the step `clippy`. With `--examples`, dependencies have the same features as with `--all-targets`.
 const CLIPPY: &str = "clippy --workspace --lib --examples --message-format=json-render-diagnostics -- -D warnings";
-/// Libraries that only our own tests use. No release promises them.
+/// Libraries that only our own tests and benchmarks use. No release promises them.
 const NOT_PROMISED: [&str; 3] = ["netsplit_bench", "netsplit_sample", "workspace_hack"];
 const METADATA: &str = "metadata --format-version=1 --filter-platform=host-tuple";
 
