@@ -13,7 +13,7 @@ export const temporaryIn = (folder) => ({ TMPDIR: folder, TMP: folder });
 
 /** What the command prints. A run that fails is an answer, too; any other exit code is an error. */
 export function netsplit(...args) {
-  const { status, stdout, stderr, error } = spawnSync(COMMAND, args, { encoding: "utf8", maxBuffer: 64 << 20 });
+  const { status, stdout, stderr, error } = spawnSync(COMMAND, args, { encoding: "utf8", maxBuffer: Infinity });
   if (status !== 0 && status !== 1) throw error ?? new Error(`netsplit ${args.join(" ")}: ${stderr}`);
   return stdout;
 }

@@ -1,9 +1,12 @@
-// What `levels.mjs` asks of the finds in a lab's wrong solutions: they are short, they survive harmless edits, and the right solution ends them.
+// Each wrong solution of a lab fails where it should. Its find is short, survives harmless edits, and is gone with the right solution.
+// To repeat one: cargo xtask test wrong-long-lease --only labs
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
+import { test } from "node:test";
 import { COMMAND, netsplit } from "./command.mjs";
-import { solutionIn, text, written } from "./solutions.mjs";
+import { NAMES, check, solutionIn, solutionsOf, text, written } from "./solutions.mjs";
+import { brokenRules, storyOf } from "./stories/rules.mjs";
 
 /** The most events of some finds that begin long. */
 const SIZES = {
@@ -35,7 +38,7 @@ function retest(link, path) {
   return status === 2 ? { answer: "error", text: stderr } : JSON.parse(stdout.split("\n")[0]);
 }
 
-export function assertShort(lab, { file }, { link, reason }) {
+function assertShort(lab, { file }, { link, reason }) {
   assert.equal(reason.includes("gave up"), TOO_LONG_TO_SHRINK.includes(`${lab}/${file}`), reason);
   const most = SIZES[`${lab}/${file}`];
   if (!most) return;
@@ -44,7 +47,7 @@ export function assertShort(lab, { file }, { link, reason }) {
 }
 
 /** The result of each harmless edit. There is none if the solution only costs too much, or has no verdict. */
-export function retestEdits({ file, path }, { link }) {
+function retestEdits({ file, path }, { link }) {
   const results = [];
   for (const [edit, apply] of Object.entries(HARMLESS_EDITS)) {
     const result = retest(link, written("node.mjs", apply(text(path))));
@@ -54,7 +57,30 @@ export function retestEdits({ file, path }, { link }) {
   return results;
 }
 
-export function assertRightSolutionHolds(lab, { link }) {
+function assertRightSolutionHolds(lab, { link }) {
   const result = retest(link, solutionIn(lab, "solution.mjs").path);
   assert.ok(["gone", "cannot-follow"].includes(result.answer), result.text);
 }
+
+/** The retests of all finds after harmless edits. */
+const edits = [];
+
+for (const lab of NAMES) {
+  for (const solution of solutionsOf(lab).filter((it) => it.level)) {
+    test(`${lab}/${solution.file} has a short find, whose story keeps the rules`, () => {
+      const [grade] = check(lab, [solution]);
+      const results = retestEdits(solution, grade);
+      edits.push(...results);
+      if (results.length > 0) assertRightSolutionHolds(lab, grade);
+      assertShort(lab, solution, grade);
+      const story = storyOf(grade.link);
+      if (story) assert.deepEqual(brokenRules(grade.link, story), []);
+    });
+  }
+}
+
+test("19 of 20 harmless edits still fail where they should", (t) => {
+  const lost = edits.filter((it) => !it.survives).map((it) => it.text);
+  t.diagnostic([`${edits.length - lost.length} of ${edits.length} still fail`, ...lost].join("\n"));
+  assert.ok(edits.length > 0 && 20 * lost.length <= edits.length);
+});

@@ -1,34 +1,16 @@
-// Every lab's levels against all its right and wrong solutions. This is the step `labs` of `cargo xtask test --long`.
+// Every lab's levels against all its right and wrong solutions. With finds.mjs, this is the step `labs` of `cargo xtask test --long`.
 
 import assert from "node:assert/strict";
 import { copyFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { netsplit } from "./command.mjs";
-import { assertRightSolutionHolds, assertShort, retestEdits } from "./finds.mjs";
 import { DIST, ROOT } from "./lab.mjs";
 import { NAMES, SOLUTIONS, check, fileOf, firstVersion, graded, solutionsOf, text, written } from "./solutions.mjs";
-import { brokenRules, storyOf } from "./stories/rules.mjs";
-
-/** The retests of all finds after harmless edits. */
-const edits = [];
 
 for (const name of NAMES) {
-  test(`${name}: the right solutions pass, and the first version and the wrong ones fail where they should`, async (t) => {
-    const solutions = [firstVersion(name), ...solutionsOf(name)];
-    for (const [nth, grade] of check(name, solutions).entries()) {
-      const { link } = grade;
-      const { file } = solutions[nth];
-      const story = file.startsWith("wrong-") && storyOf(link);
-      if (story) await t.test(`the story of ${file} keeps the rules`, () => assert.deepEqual(brokenRules(link, story), []));
-      if (!file.startsWith("wrong-")) continue;
-      await t.test(`the find of ${file} is short, and the right solution holds near it`, () => {
-        assertShort(name, solutions[nth], grade);
-        const results = retestEdits(solutions[nth], grade);
-        edits.push(...results);
-        if (results.length > 0) assertRightSolutionHolds(name, grade);
-      });
-    }
+  test(`${name}: the right solutions pass, and the first version fails the first test`, () => {
+    check(name, [firstVersion(name), ...solutionsOf(name).filter((it) => !it.level)]);
   });
 
   for (const seed of [1, 2, 3, 4]) {
@@ -54,9 +36,3 @@ for (const name of NAMES) {
     process.chdir(DIST);
   });
 }
-
-test("19 of 20 harmless edits still fail where they should", (t) => {
-  const lost = edits.filter((it) => !it.survives).map((it) => it.text);
-  t.diagnostic([`${edits.length - lost.length} of ${edits.length} still fail`, ...lost].join("\n"));
-  assert.ok(edits.length > 0 && 20 * lost.length <= edits.length);
-});

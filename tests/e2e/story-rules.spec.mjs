@@ -1,4 +1,4 @@
-// The stories of the gallery and of the scripts' mutants keep the rules of stories/rules.mjs. levels.mjs checks those of all labs.
+// The stories of the gallery and of the scripts' mutants keep the rules of stories/rules.mjs. finds.mjs checks those of all labs.
 
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";

@@ -143,7 +143,7 @@ pub const SUITES: &[Step] = &[
         "labs",
         "every lab fails its wrong solutions, and passes its right ones",
         PAGE,
-        Action::Tests(|project, options| Ok(page_tests(project, options, &["levels.mjs"])), counts::node),
+        Action::Tests(|project, options| Ok(page_tests(project, options, &OF_LABS)), counts::node),
     )
     .after(PAGE_AND_COMMAND)
     .in_tier(Tier::Long),
@@ -318,6 +318,7 @@ const SITE: &str = "NETSPLIT_SITE";
 /// Page tests that run beside each other: each file has its own server and browser.
 const BESIDE: &str = "--test-concurrency=2";
 
+const OF_LABS: [&str; 2] = ["finds.mjs", "levels.mjs"];
 const OF_THE_MANUAL: [&str; 2] = ["manual.spec.mjs", "plain.spec.mjs"];
 const ONLY_RELEASED: [&str; 2] = ["loading.spec.mjs", "offline.spec.mjs"];
 const ALSO_RELEASED: [&str; 3] = ["page.spec.mjs", "parity.spec.mjs", "plain.spec.mjs"];
