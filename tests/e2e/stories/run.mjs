@@ -39,15 +39,17 @@ function onScenario(toml, ...args) {
 export class Run {
   #states = new Map();
   #details;
+  #beginnings;
 
   constructor(link) {
-    const [head, ...events] = netsplit("export", "--to", "jsonl", link).trim().split("\n").map((line) => JSON.parse(line));
+    const [head, ...events] = netsplit("export", "--to", "jsonl", "--bodies", link).trim().split("\n").map((line) => JSON.parse(line));
     this.link = link;
     this.flaws = events.pop().flaws ?? [];
     this.events = events;
     /** A story leaves events out only in such a run. */
     this.isLong = events.length > 500;
     this.isProgram = head.protocol === "program";
+    this.#beginnings = new Map(events.filter((it) => this.isProgram && it.timer === "begin").map((it) => [it.cause, it]));
     this.toml = netsplit("show", link);
     this.source = this.toml.match(/^(?:script|source) = '''\n([^]*?)'''/m)?.[1] ?? "";
     this.tables = this.toml.split(/^(?=\[\[?[a-z.]+]]?$)/m).filter((it) => !it.startsWith("[[expect]]")).flatMap(unrolled);
@@ -73,7 +75,7 @@ export class Run {
 
   /** The event in which the code runs. A program begins one event after its node. */
   acting(event) {
-    return (this.isProgram && this.events.find((it) => it.timer === "begin" && it.cause === event.event)) || event;
+    return this.#beginnings.get(event.event) ?? event;
   }
 
   /** Whether an event's handler can have made what leaves in `release`. Output waits for the disk, in the order of the handlers. */
@@ -96,8 +98,11 @@ export class Run {
       if (this.isTestClient(invoked.node)) {
         // A client may need several calls for one operation.
         const own = this.events.slice(invoked.event, ended && ended.event + 1).filter((it) => it.node === invoked.node);
-        request.asked = this.events[own.find((it) => it.sent)?.sent[0].event];
-        request.answers = own.filter((it) => it.message).map((it) => this.received(it).release);
+        const calls = own.flatMap((it) => it.sent ?? []);
+        // The late answer to an earlier operation can arrive meanwhile.
+        const isAnswer = ({ message }) => message && calls.some(({ body }) => body.msg_id === message.body.in_reply_to);
+        request.asked = this.events[calls[0]?.event];
+        request.answers = own.filter(isAnswer).map((it) => this.received(it).release);
       }
       all.push(request);
     }
