@@ -83,6 +83,10 @@ impl<'a> Findings<'a> {
         }
         let outline = &mut findings.outline;
         outline.add_faults();
+        // No value leads from a wait back to its cause, so only a replay can rule out an early fault.
+        if is_wait && findings.triggers.has_untried {
+            outline.add_last_faults();
+        }
         outline.add_senders();
         outline.merge_crashes();
         if outline.steps.is_empty() {

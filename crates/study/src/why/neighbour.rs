@@ -55,6 +55,8 @@ pub(super) enum Edit {
 /// What the replays have shown.
 #[derive(Default)]
 pub(super) struct Triggers {
+    /// Whether the budget ran out among the faults, so that an earlier one may be a trigger, too.
+    pub has_untried: bool,
     /// The faults without which the failure does not happen...
     pub faults: Vec<EventId>,
     /// ...and whether something else is wrong without one of them.
@@ -224,6 +226,7 @@ impl<'a> Search<'a> {
 
     fn leave_out_each(&mut self, faults: &[&Fault], found: &mut Triggers) {
         for fault in faults.iter().rev() {
+            found.has_untried |= self.is_spent();
             let edit = Edit::Without(fault.event);
             let Some(trial) = self.play(edit) else { continue };
             if trial.fails || self.spares_another(fault, &*trial.session) {
@@ -297,11 +300,15 @@ impl<'a> Search<'a> {
         })
     }
 
+    fn is_spent(&self) -> bool {
+        self.spent + work(self.session) > BUDGET
+    }
+
     /// Plays the run with a change. Nothing if that cannot be done within the budget, or has no verdict.
     fn play(&mut self, edit: Edit) -> Option<Trial> {
         let record = self.outline.record;
         let trace = self.session.trace();
-        if self.spent + work(self.session) > BUDGET {
+        if self.is_spent() {
             return None;
         }
         let before = |event: EventId, what| vec![planned(just_before(record[event].at), what)];

@@ -51,6 +51,14 @@ impl Outline<'_> {
         }
     }
 
+    /// Adds the last faults, however long before the other steps they come.
+    pub fn add_last_faults(&mut self) {
+        let faults = &self.record.faults[..self.record.faults.partition_point(|it| it.event <= self.end)];
+        for fault in &faults[faults.len().saturating_sub(MOST_EVENTS)..] {
+            self.add_fault(fault);
+        }
+    }
+
     /// A crash and its restart are one step if no other comes between.
     pub fn merge_crashes(&mut self) {
         for pair in self.events().windows(2) {
