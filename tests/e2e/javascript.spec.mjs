@@ -40,13 +40,24 @@ test("the example holds through partitions, keeps its hash, and passes as real p
   for (const engine of ["wasmtime", "wasmi"]) {
     process.env.NETSPLIT_ENGINE = engine;
     const { verdict, hash } = simulated(EXAMPLE[0], flags);
-    assert.deepEqual([verdict, hash], ["holds", "819040db33c2a8c3"]);
+    assert.deepEqual([verdict, hash], ["holds", "a47ef7b42d3f581d"]);
   }
   const { folder } = simulated(withLibrary('import { show } from "./maelstrom.mjs"; show({ a: 1 });'), ONE);
   assert.match(readFileSync(join(folder, "n0.stderr"), "utf8"), /^netsplit:state \{"a":1\}$/m);
   // Real processes recover in real time, and the machine may be busy.
   const real = netsplit("test", "--bin", process.execPath, ...flags.replace("--recovery 2", "--recovery 6").split(" "), "--", EXAMPLE[0]);
   assert.match(real, /--simulate --bin .*broadcast\.mjs[^]*verdict: all holds/);
+});
+
+test("the library gives no two requests one number, however soon a node restarts", () => {
+  const restarts = ["100100us", "100200us", "101ms"].map((at) => `{ at = "${at}", crash = "n0" }, { at = "${at}", restart = "n0" }`);
+  const scenario = written({
+    "run.toml": `timeline = [${restarts}]\n[protocol]\nprogram = "node.mjs"\nrate = 0\nrevision = 3\n[nodes]\nnode = 1`,
+    "node.mjs": 'import { on, rpc } from "./maelstrom.mjs"; on("init", () => [1, 2, 3].map((key) => rpc("lin-kv", { type: "read", key })));',
+  });
+  const events = netsplit("export", "--to", "jsonl", "--bodies", scenario).trim().split("\n").map((line) => JSON.parse(line));
+  const numbers = events.flatMap(({ sent = [] }) => sent).filter(({ type }) => type === "read").map(({ body }) => body.msg_id);
+  assert.deepEqual([numbers.length, new Set(numbers).size], [12, 12]);
 });
 
 test("a program prints what it prints under Node.js", () => {

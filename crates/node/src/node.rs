@@ -8,7 +8,8 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use std::cell::Cell;
 use std::collections::VecDeque;
-use std::time::{Duration, SystemTime};
+use std::hash::{BuildHasher, RandomState};
+use std::time::Duration;
 
 /// What [`Node::next_event`] returns. `B` is your type for the bodies of messages, and `T` your type for timers.
 #[derive(Debug)]
@@ -35,7 +36,7 @@ pub struct Node<T = ()> {
     input: Input,
     before_init: VecDeque<Vec<u8>>,
     timers: Timers<T>,
-    last_msg_id: Cell<u64>,
+    last_msg_id: Cell<Option<u64>>,
     last_shown: Cell<String>,
 }
 
@@ -63,8 +64,7 @@ impl<T> Node<T> {
                 input,
                 before_init,
                 timers: Timers::new(),
-                // After a restart, a late answer to an earlier request must not fit a later one.
-                last_msg_id: Cell::new(SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_micros() as u64),
+                last_msg_id: Cell::default(),
                 last_shown: Cell::default(),
             };
             node.reply(&header, ());
@@ -135,8 +135,9 @@ impl<T> Node<T> {
     /// [`Header::in_reply_to`]. No answer may come, so set a timer.
     #[track_caller]
     pub fn request(&self, dest: &str, body: impl Serialize) -> u64 {
-        let id = self.last_msg_id.get() + 1;
-        self.last_msg_id.set(id);
+        // The first is random, so that a late answer from before a restart fits no request. 48 bits are exact in any JSON.
+        let id = self.last_msg_id.get().map_or_else(|| RandomState::new().hash_one(()) >> 16, |last| last + 1);
+        self.last_msg_id.set(Some(id));
         let mut body = message::to_object(body);
         body.insert("msg_id".into(), id.into());
         self.write(dest, &body);

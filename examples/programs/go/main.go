@@ -6,8 +6,8 @@ package main
 
 import (
 	"log"
+	"math/rand"
 	"strconv"
-	"time"
 )
 
 func main() {
@@ -32,14 +32,14 @@ func serveEcho(n *node) {
 	n.handle("echo", func(m *message) { n.send(m.Src, echoOK{m.ok(), m.Body.Echo}) })
 }
 
-// Challenge 2: unique ids. The node's name sets them apart from those of other nodes, and the time of its start from
+// Challenge 2: unique ids. The node's name sets them apart from those of other nodes, and a random number from
 // those that it gave out before a crash.
 func serveIDs(n *node) {
 	type generateOK struct {
 		header
 		ID string `json:"id"`
 	}
-	prefix, count := n.id+"-"+strconv.FormatInt(time.Now().UnixMilli(), 36)+"-", 0
+	prefix, count := n.id+"-"+strconv.FormatInt(rand.Int63(), 36)+"-", 0
 	n.handle("generate", func(m *message) {
 		count++
 		n.send(m.Src, generateOK{m.ok(), prefix + strconv.Itoa(count)})

@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"encoding/json"
 	"log"
+	"math/rand"
 	"os"
 	"sync"
 	"time"
@@ -36,6 +37,7 @@ func start() *node {
 		handlers: map[string]func(*message){},
 		jobs:     make(chan func()),
 		output:   json.NewEncoder(os.Stdout),
+		lastID:   rand.Intn(1 << 30), // so that a late answer from before a restart fits no call
 		waiting:  map[int]chan *message{},
 	}
 	n.input.Buffer(nil, longestLine)

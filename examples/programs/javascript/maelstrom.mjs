@@ -9,8 +9,8 @@ export const node = { id: "", peers: [] };
 const handlers = new Map();
 /** What waits for an answer, by the number of its request. */
 const waiting = new Map();
-/** The latest such number. After a restart, a late answer to an earlier request must not fit a later one. */
-let requests = Date.now();
+/** The latest such number. A late answer from before a restart must fit no request, even if the clock has hardly moved. */
+let requests = Date.now() + process.pid * 1e6;
 
 /** Calls `handler(body, message)` for every message of a type. It may be an async function. */
 export function on(type, handler) {
