@@ -1,7 +1,7 @@
 // How long a first visit takes on a line of 10 Mbit/s with a processor slowed four times: until something is painted, until
 // the laboratory is there, and until something happens in it. Files come compressed, as from any host of pages.
 
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { extname, join, normalize, sep } from "node:path";
 import { brotliCompressSync } from "node:zlib";
@@ -19,7 +19,9 @@ function body(path) {
   if (!file.startsWith(DIST + sep)) return undefined;
   if (!packed.has(file)) {
     try {
-      packed.set(file, brotliCompressSync(readFileSync(file)));
+      // The site has compressed copies of its large files. Compressing the page's program here can take over a minute.
+      const copy = `${file}.br`;
+      packed.set(file, existsSync(copy) ? readFileSync(copy) : brotliCompressSync(readFileSync(file)));
     } catch {
       packed.set(file, undefined);
     }
