@@ -24,6 +24,12 @@ async function open(fragment) {
 }
 const complaints = () => browser.evaluate(() => window.complaints);
 
+/** Waits for an element, and clicks it. */
+async function click(selector) {
+  await browser.waitFor((selector) => document.querySelector(selector) !== null, selector);
+  await browser.evaluate((selector) => document.querySelector(selector).click(), selector);
+}
+
 /** How high the part of an open dialog is that can be read, and how much of its first words lies within it. */
 function readable(id) {
   const body = document.querySelector(`#${id}[open] :is(.dialog-body, .palette-list)`);
@@ -69,12 +75,21 @@ export function checks(start) {
     assert.deepEqual(await complaints(), []);
   });
 
+  test("Paxos chooses a value when it is played by hand", async () => {
+    await open("#paxos/sandbox");
+    await click('[data-action="by-hand"]');
+    await click('[data-inbox="n1"] [data-request="propose A"]');
+    for (const message of ["Prepare n1 → n2", "Promise n2 → n1", "Accept n1 → n2", "Accepted n2 → n1"]) {
+      await click(`[data-deliver="${message}"]`);
+    }
+    await becomes(() => browser.evaluate(() => document.querySelector("[data-picture-text]").textContent), /A is chosen/);
+    assert.deepEqual(await complaints(), []);
+  });
+
   test("the example program runs to its verdict", async () => {
     await open("#program");
-    for (const action of ["example", "program-end"]) {
-      await browser.waitFor((action) => document.querySelector(`[data-action="${action}"]`) !== null, action);
-      await browser.evaluate((action) => document.querySelector(`[data-action="${action}"]`).click(), action);
-    }
+    await click('[data-action="example"]');
+    await click('[data-action="program-end"]');
     await browser.waitFor(() => document.querySelector('[data-program-verdict="good"]') !== null);
     assert.deepEqual(await complaints(), []);
   });
@@ -82,9 +97,9 @@ export function checks(start) {
   test("every dialog opens with room for what it says", async () => {
     await open("#raft/calm");
     for (const [id, keys] of Object.entries(DIALOGS)) await read(id, keys);
-    await browser.evaluate(() => document.querySelector('.text-panel [role="tab"]:last-child').click());
-    await browser.waitFor(() => document.querySelector(".figure-button") !== null);
-    await browser.evaluate(() => document.querySelector(".figure-button").click());
+    await click('[data-action="text"]');
+    await click('.text-panel [role="tab"]:last-child');
+    await click(".figure-button");
     await read("picture");
     assert.deepEqual(await complaints(), []);
   });
