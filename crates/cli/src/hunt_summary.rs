@@ -3,7 +3,7 @@
 use crate::args::Part;
 use crate::{ExitStatus, never_ran};
 use netsplit_explore::hunt::Covered;
-use netsplit_explore::internal::NeededFaults;
+use netsplit_explore::internal::{NeededFaults, why_not_green};
 use netsplit_scenario::{Scenario, check, gallery};
 use netsplit_study::internal::shrinking_gave_up;
 use netsplit_text::{Localise, line};
@@ -133,12 +133,11 @@ impl Summary {
         totals
     }
 
-    /// A broken promise is bad news; a condition is what was wanted. Where parts are missing or runs keep breaking
-    /// off, nobody knows that no promise is broken. Any long hunt has a few runs that are too long or too hard to judge.
+    /// A broken promise is bad news; a condition is what was wanted. Where parts are missing, nobody knows that no promise is broken.
     pub fn verdict(&self) -> ExitStatus {
         let found = !self.finds.is_empty();
-        let has_verdicts = self.runs > self.covered.without_verdict && self.covered.at_limit <= self.runs / 100;
-        let is_whole = self.part.is_some() && has_verdicts && !self.is_unfinished;
+        let is_green = why_not_green(self.scenario.as_ref(), &self.covered, self.runs).is_empty();
+        let is_whole = self.part.is_some() && is_green && !self.is_unfinished;
         let well = if self.condition.is_some() { found } else { !found && is_whole };
         if well { ExitStatus::Well } else { ExitStatus::Violated }
     }

@@ -18,4 +18,5 @@ pub mod internal {
     pub use crate::grade::lab::{LabSolution, Played, too_hard, why_not_passed};
     pub use crate::hunt::known_bug::{BugReport, hunt_bug, scenario_of_bug, without_bug};
     pub use crate::hunt::needed_faults::NeededFaults;
+    pub use crate::hunt::not_green::{NotGreen, why_not_green};
 }

@@ -35,6 +35,7 @@ mod fault_rule;
 pub(crate) mod known_bug;
 pub(crate) mod needed_faults;
 mod network_profile;
+pub(crate) mod not_green;
 mod novelty;
 mod points;
 mod program;

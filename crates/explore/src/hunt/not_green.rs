@@ -1,0 +1,75 @@
+//! Decides whether a hunt without a find is good news. The command, `--merge`, the page and retests all ask here.
+
+use super::Covered;
+use netsplit_scenario::Scenario;
+use netsplit_text::{Bilingual, Localise, grouped, told};
+
+/// Any long hunt has a few runs that reach a limit. One run in this many may.
+const RUNS_FOR_ONE_AT_LIMIT: u64 = 100;
+
+/// A reason why a hunt that has found nothing is not green.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum NotGreen {
+    /// The hunt ended before its first run.
+    NoRuns,
+    /// More than half of the runs have no verdict.
+    MostlyWithoutVerdict {
+        /// The runs without a verdict.
+        count: u64,
+        /// All runs.
+        runs: u64,
+    },
+    /// More than one run in a hundred reached a limit.
+    OftenAtLimit {
+        /// The runs that reached a limit.
+        count: u64,
+        /// All runs.
+        runs: u64,
+    },
+}
+
+/// Returns the reasons why a hunt without a find is not green, and none if it is.
+/// `covered` and `runs` are the sums over all its threads and parts. `_searched` is `None` if merged parts do not name their scenario.
+pub fn why_not_green(_searched: Option<&Scenario>, covered: &Covered, runs: u64) -> Vec<NotGreen> {
+    let mut reasons = Vec::new();
+    if runs == 0 {
+        reasons.push(NotGreen::NoRuns);
+    }
+    if covered.without_verdict > runs / 2 {
+        reasons.push(NotGreen::MostlyWithoutVerdict { count: covered.without_verdict, runs });
+    } else if covered.at_limit > runs / RUNS_FOR_ONE_AT_LIMIT {
+        reasons.push(NotGreen::OftenAtLimit { count: covered.at_limit, runs });
+    }
+    reasons
+}
+
+impl NotGreen {
+    /// The reason in a word, for programs that read our output.
+    pub fn name(&self) -> &'static str {
+        match self {
+            NotGreen::NoRuns => "no-runs",
+            NotGreen::MostlyWithoutVerdict { .. } => "mostly-without-verdict",
+            NotGreen::OftenAtLimit { .. } => "often-at-limit",
+        }
+    }
+}
+
+/// A clause that can follow "unknown, because".
+impl Localise for NotGreen {
+    fn localise(&self) -> Bilingual {
+        match self {
+            NotGreen::NoRuns => told!("no run was played", "没有进行任何运行"),
+            NotGreen::MostlyWithoutVerdict { count, runs } if count >= runs => {
+                told!("no run has a verdict", "所有运行都没有结论")
+            }
+            NotGreen::MostlyWithoutVerdict { count, runs } => {
+                let (count, runs) = (grouped(*count), grouped(*runs));
+                told!("{count} of the {runs} runs have no verdict", "{runs} 次运行中有 {count} 次没有结论")
+            }
+            NotGreen::OftenAtLimit { count, runs } => {
+                let (count, runs) = (grouped(*count), grouped(*runs));
+                told!("{count} of the {runs} runs reached a limit", "{runs} 次运行中有 {count} 次达到了上限")
+            }
+        }
+    }
+}
