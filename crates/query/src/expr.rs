@@ -72,6 +72,8 @@ pub(crate) enum Relation {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum Term {
     Number(i128),
+    /// A number with a fraction, as it is written.
+    Decimal(String),
     Span(Span),
     Text(String),
     Bool(bool),
@@ -329,6 +331,7 @@ impl<'a> Telling<'a> {
     fn term(&self, term: &'a Term) -> String {
         match term {
             Term::Number(number) => number.to_string(),
+            Term::Decimal(written) => written.clone(),
             Term::Span(span) => span.exact(),
             Term::Text(text) => in_quotes(text),
             Term::Bool(value) => value.to_string(),

@@ -158,6 +158,7 @@ impl<'a> Moment<'a> {
     fn value<'t>(&self, term: &'t Term, it: Bound, memory: &mut dyn Memory) -> Val<'t> {
         match term {
             Term::Number(number) => Val::Number(*number),
+            Term::Decimal(written) => written.parse().map_or(Val::Absent, Val::Float),
             Term::Span(span) => Val::Span(*span),
             Term::Text(text) => Val::text(text),
             Term::Bool(value) => Val::Bool(*value),

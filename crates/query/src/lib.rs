@@ -11,6 +11,7 @@
 //! evaluated separately.
 
 mod expr;
+mod fault_names;
 mod invariant;
 mod judge;
 mod mistake;
@@ -34,6 +35,7 @@ pub use watch::Watch;
 /// For Netsplit's own crates. It may change in any release.
 #[doc(hidden)]
 pub mod internal {
+    pub use crate::fault_names::{SECOND_NAMES, timeline_key};
     pub use crate::invariant::{Invariant, Mention, Witness};
     pub use crate::read::paths::condition;
 }

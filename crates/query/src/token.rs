@@ -15,6 +15,8 @@ pub(crate) enum Token<'a> {
     Text(String),
     /// A whole number.
     Number(i128),
+    /// A number with a fraction, as it is written: `0.5`.
+    Decimal(&'a str),
     /// A length of time: `150ms`.
     Span(Span),
     /// The number of an event: `#120`.
@@ -108,6 +110,8 @@ fn number(text: &str, at: usize) -> Result<(Token<'_>, usize), Mistake> {
     let written = &rest[..length];
     let token = if length == digits {
         written.parse::<u64>().map(|number| Token::Number(number.into())).map_err(|error| error.to_string())
+    } else if length == figures {
+        Ok(Token::Decimal(written))
     } else {
         written.parse::<Span>().map(Token::Span).map_err(|error| error.to_string())
     };

@@ -14,7 +14,7 @@ pub(crate) enum Val<'a> {
     None,
     Bool(bool),
     Number(i128),
-    /// A number that a program shows with a fraction or an exponent.
+    /// A number with a fraction or an exponent.
     Float(f64),
     Span(Span),
     Text(Cow<'a, str>),

@@ -1,5 +1,6 @@
 //! The fault budget: which faults a search may inject into a run, and how many.
 
+use crate::faults;
 pub use crate::faults::FaultKind;
 use netsplit_query::words::quoted;
 use netsplit_sim::{Bilingual, Localise, told};
@@ -60,13 +61,7 @@ pub enum BudgetError {
 impl Localise for BudgetError {
     fn localise(&self) -> Bilingual {
         match self {
-            BudgetError::Kind(given) => {
-                let (given, known) = (quoted(given), FaultKind::NAMED.map(|(name, _)| name).join(", "));
-                told!(
-                    "no kind of fault is called {given}; there are {known}",
-                    "没有名为 {given} 的故障；可用的有 {known}"
-                )
-            }
+            BudgetError::Kind(given) => no_kind(given),
             BudgetError::Number(given) => {
                 let given = quoted(given);
                 told!(
@@ -74,6 +69,32 @@ impl Localise for BudgetError {
                     "{given} 不是故障的个数；请写成 crash=2 的形式"
                 )
             }
+        }
+    }
+}
+
+/// Says what to write in place of a word that is no kind of fault.
+fn no_kind(name: &str) -> Bilingual {
+    let given = quoted(name);
+    let known = FaultKind::NAMED.map(|(name, _)| name).join(", ");
+    match faults::family_of(name) {
+        Some(FaultKind::Lie) => told!(
+            "a search cannot keep to {given}: write liar, which allows every way of lying",
+            "搜索无法只限于 {given}：请写 liar，它允许所有说谎方式"
+        ),
+        Some(family) => {
+            let kind = faults::spelling(family);
+            told!(
+                "{given} is a repair, which a search adds with its fault: write {kind}",
+                "{given} 是修复，搜索会随故障一起加入：请写 {kind}"
+            )
+        }
+        None if faults::named(name).is_some() => told!(
+            "no search adds {given} as a fault: write it in the timeline. Searches add {known}",
+            "搜索不会把 {given} 作为故障加入：请写在时间线中。搜索可加入的有 {known}"
+        ),
+        None => {
+            told!("no kind of fault is called {given}; there are {known}", "没有名为 {given} 的故障；可用的有 {known}")
         }
     }
 }

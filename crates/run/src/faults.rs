@@ -3,6 +3,7 @@
 
 use crate::tree::Tree;
 use netsplit_protocols::{Words, words};
+use netsplit_query::internal::timeline_key;
 use netsplit_sim::internal::Control;
 use netsplit_sim::{Intervention, InterventionKind};
 
@@ -17,15 +18,13 @@ pub struct Fault {
     pub icon: FaultIcon,
     /// What a search's budget counts it as. Nothing for requests, repairs, and what no search does.
     pub family: Option<FaultKind>,
-    /// Its released spelling in budgets or in `--nemesis`, if that is not its key. The key is read there too.
-    pub also: Option<&'static str>,
 }
 
 macro_rules! faults {
-    ($($row:ident = $key:literal, $name:expr, $icon:ident, $family:expr, $also:expr;)*) => {
+    ($($row:ident = $key:literal, $name:expr, $icon:ident, $family:expr;)*) => {
         $(
             #[doc = concat!("The row of `", $key, "`.")]
-            pub const $row: &Fault = &Fault { key: $key, name: $name, icon: FaultIcon::$icon, family: $family, also: $also };
+            pub const $row: &Fault = &Fault { key: $key, name: $name, icon: FaultIcon::$icon, family: $family };
         )*
 
         /// All rows.
@@ -34,36 +33,36 @@ macro_rules! faults {
 }
 
 faults! {
-    CRASH = "crash", words("Crash", "崩溃"), Crash, Some(FaultKind::Crash), Some("kill");
-    RESTART = "restart", words("Restart", "重启"), Restart, None, None;
-    PAUSE = "pause", words("Pause", "暂停"), Pause, Some(FaultKind::Pause), None;
-    RESUME = "resume", words("Resume", "继续"), Play, None, None;
-    FIRE = "fire", words("Time out early", "提前超时"), Clock, Some(FaultKind::Fire), Some("early");
-    CLOCK = "clock", words("Skew clock", "调偏时钟"), Skew, Some(FaultKind::Clock), None;
-    DISK = "disk", words("Slow disk", "减慢磁盘"), Disk, Some(FaultKind::Disk), None;
-    INVOKE = "invoke", words("Send a request", "发送请求"), Send, None, None;
-    CUT = "cut", words("Cut one way", "单向切断"), Cut, Some(FaultKind::Cut), None;
-    MEND = "mend", words("Mend one way", "单向修复"), Mend, None, None;
-    PARTITION = "partition", words("Partition", "网络分区"), Cut, Some(FaultKind::Part), None;
-    HEAL = "heal", words("Heal the network", "恢复网络"), Mend, None, None;
-    LINK = "link", words("Change one link", "改变一条链路"), Slow, Some(FaultKind::Slow), None;
-    NETWORK = "network", words("Change all links", "改变所有链路"), Lose, Some(FaultKind::Slow), None;
-    DROP = "drop", words("Drop", "丢弃"), Lose, Some(FaultKind::Lose), Some("lost");
-    DUPLICATE = "duplicate", words("Duplicate", "复制"), Duplicate, Some(FaultKind::Again), Some("twice");
-    DELIVER = "deliver", words("Deliver now", "立即送达"), Send, None, None;
-    DELAY = "delay", words("Delay", "延迟"), Slow, Some(FaultKind::Hold), Some("late");
-    SILENCE = "silence", words("Lie: stay silent", "说谎：沉默"), Mask, Some(FaultKind::Lie), None;
-    EQUIVOCATE = "equivocate", words("Lie: tell some peers something else", "说谎：对不同节点说法不同"), Mask, Some(FaultKind::Lie), None;
-    REPLAY = "replay", words("Lie: repeat old messages", "说谎：重放旧消息"), Mask, Some(FaultKind::Lie), None;
-    CORRUPT = "corrupt", words("Lie: alter messages", "说谎：篡改消息"), Mask, Some(FaultKind::Lie), None;
-    DECEIVE = "deceive", words("Lie: deceive clients", "说谎：欺骗客户端"), Mask, Some(FaultKind::Lie), None;
-    HONEST = "honest", words("Be honest again", "恢复诚实"), Check, None, None;
-    WIPE = "wipe", words("Lose the disk", "丢失磁盘"), LoseDisk, Some(FaultKind::Wipe), None;
-    DAMAGE = "damage", words("Damage", "损坏"), Damage, None, None;
+    CRASH = "crash", words("Crash", "崩溃"), Crash, Some(FaultKind::Crash);
+    RESTART = "restart", words("Restart", "重启"), Restart, None;
+    PAUSE = "pause", words("Pause", "暂停"), Pause, Some(FaultKind::Pause);
+    RESUME = "resume", words("Resume", "继续"), Play, None;
+    FIRE = "fire", words("Time out early", "提前超时"), Clock, Some(FaultKind::Fire);
+    CLOCK = "clock", words("Skew clock", "调偏时钟"), Skew, Some(FaultKind::Clock);
+    DISK = "disk", words("Slow disk", "减慢磁盘"), Disk, Some(FaultKind::Disk);
+    INVOKE = "invoke", words("Send a request", "发送请求"), Send, None;
+    CUT = "cut", words("Cut one way", "单向切断"), Cut, Some(FaultKind::Cut);
+    MEND = "mend", words("Mend one way", "单向修复"), Mend, None;
+    PARTITION = "partition", words("Partition", "网络分区"), Cut, Some(FaultKind::Part);
+    HEAL = "heal", words("Heal the network", "恢复网络"), Mend, None;
+    LINK = "link", words("Change one link", "改变一条链路"), Slow, Some(FaultKind::Slow);
+    NETWORK = "network", words("Change all links", "改变所有链路"), Lose, Some(FaultKind::Slow);
+    DROP = "drop", words("Drop", "丢弃"), Lose, Some(FaultKind::Lose);
+    DUPLICATE = "duplicate", words("Duplicate", "复制"), Duplicate, Some(FaultKind::Again);
+    DELIVER = "deliver", words("Deliver now", "立即送达"), Send, None;
+    DELAY = "delay", words("Delay", "延迟"), Slow, Some(FaultKind::Hold);
+    SILENCE = "silence", words("Lie: stay silent", "说谎：沉默"), Mask, Some(FaultKind::Lie);
+    EQUIVOCATE = "equivocate", words("Lie: tell some peers something else", "说谎：对不同节点说法不同"), Mask, Some(FaultKind::Lie);
+    REPLAY = "replay", words("Lie: repeat old messages", "说谎：重放旧消息"), Mask, Some(FaultKind::Lie);
+    CORRUPT = "corrupt", words("Lie: alter messages", "说谎：篡改消息"), Mask, Some(FaultKind::Lie);
+    DECEIVE = "deceive", words("Lie: deceive clients", "说谎：欺骗客户端"), Mask, Some(FaultKind::Lie);
+    HONEST = "honest", words("Be honest again", "恢复诚实"), Check, None;
+    WIPE = "wipe", words("Lose the disk", "丢失磁盘"), LoseDisk, Some(FaultKind::Wipe);
+    DAMAGE = "damage", words("Damage", "损坏"), Damage, None;
     // These stand for several interventions.
-    CUT_BOTH = "cut-both", words("Cut both ways", "双向切断"), Cut, Some(FaultKind::Cut), None;
-    MEND_BOTH = "mend-both", words("Mend both ways", "双向修复"), Mend, None, None;
-    BY_HAND = "by-hand", words("By hand", "手动"), Pause, None, None;
+    CUT_BOTH = "cut-both", words("Cut both ways", "双向切断"), Cut, Some(FaultKind::Cut);
+    MEND_BOTH = "mend-both", words("Mend both ways", "双向修复"), Mend, None;
+    BY_HAND = "by-hand", words("By hand", "手动"), Pause, None;
 }
 
 /// The families: their spelling in budgets, and their name in lists, which is the plural of their rows' name.
@@ -105,9 +104,31 @@ pub fn plural_of(spelling: &str) -> Option<Words> {
     FAMILIES.iter().find(|(_, known, _)| *known == spelling).map(|(.., plural)| *plural)
 }
 
-/// Whether `given` is the spelling `released`, or the key of the same fault.
-pub(crate) fn spells(given: &str, released: &str) -> bool {
-    given == released || ALL.iter().any(|fault| fault.key == given && fault.also == Some(released))
+/// The name of a crash that also loses what was not synced.
+pub const POWER_CUT: &str = "power-cut";
+
+/// The row of a key of the timeline, or of another name for the same fault. Nothing for `slow` and `liar`, which stand for
+/// several rows.
+pub fn named(name: &str) -> Option<&'static Fault> {
+    let key = if name == POWER_CUT { CRASH.key } else { timeline_key(name) };
+    ALL.iter().copied().find(|fault| fault.key == key)
+}
+
+/// The family that a name belongs to. That of a repair is the family which it ends.
+pub(crate) fn family_of(name: &str) -> Option<FaultKind> {
+    match name {
+        "restart" => Some(FaultKind::Crash),
+        "resume" => Some(FaultKind::Pause),
+        "heal" => Some(FaultKind::Part),
+        "mend" | "mend-both" => Some(FaultKind::Cut),
+        "honest" => Some(FaultKind::Lie),
+        _ => FaultKind::named(name).or_else(|| named(name)?.family),
+    }
+}
+
+/// The name of a family in budgets.
+pub(crate) fn spelling(family: FaultKind) -> &'static str {
+    FAMILIES[family as usize].1
 }
 
 /// The icons of faults, by the names that the page has for them.
@@ -175,9 +196,13 @@ impl FaultKind {
         named
     };
 
-    /// The kind of that name. A timeline's key for the same fault is understood too, such as `fire` for `early`.
+    /// The kind of that name. Its names in a timeline and in `--nemesis` are understood too, such as `fire` for `early`.
     pub fn named(name: &str) -> Option<FaultKind> {
-        Self::NAMED.iter().find(|(known, _)| spells(name, known)).map(|(_, kind)| *kind)
+        if let Some((_, kind)) = Self::NAMED.iter().find(|(known, _)| *known == name) {
+            return Some(*kind);
+        }
+        // One way of lying must not allow the others as well.
+        named(name)?.family.filter(|kind| *kind != FaultKind::Lie)
     }
 
     /// Whether it is a fault of a node, and not of a link or a message.

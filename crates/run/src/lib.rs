@@ -99,6 +99,8 @@ pub mod internal {
     /// The table of faults.
     pub mod faults {
         pub use crate::faults::*;
+        pub use crate::program::kills::has_power_cuts;
+        pub use crate::program::nemesis::read_nemesis;
     }
 }
 

@@ -69,3 +69,44 @@ fn a_key_is_read_beside_the_released_spelling_which_is_written() {
     // It would allow the other lies as well.
     assert_eq!(FaultKind::named("silence"), None);
 }
+
+#[test]
+fn a_budget_takes_every_name_of_a_fault_or_says_what_to_write() {
+    let budget: FaultBudget = "kill=2,cut-both,network=1".parse().unwrap();
+    assert_eq!(budget.to_string(), "crash=2,cut,slow=1");
+    assert_eq!(["link", "power-cut"].map(FaultKind::named), [Some(FaultKind::Slow), Some(FaultKind::Crash)]);
+    for (name, advice) in [("silence", "write liar"), ("heal", "write partition"), ("damage", "in the timeline")] {
+        let error = name.parse::<FaultBudget>().unwrap_err().to_string();
+        assert!(error.contains(advice), "{error}");
+    }
+}
+
+#[test]
+fn the_nemesis_says_what_to_write_for_a_fault_that_it_lacks() {
+    for (name, advice) in [("cut", "write partition"), ("restart", "write kill"), ("drop", "--only lost")] {
+        let error = faults::read_nemesis(name).unwrap_err().en;
+        assert!(error.contains(advice), "{error}");
+    }
+}
+
+#[test]
+fn a_timeline_takes_the_names_of_searches_and_of_the_nemesis() {
+    let read = |entry: &str| parse(&format!("protocol = 'raft'\n[[timeline]]\nat = '1ms'\n{entry}\n"));
+    let message = "{ from = 'n1', to = 'n2', nth = 0 }";
+    let same = [
+        ("kill", "crash", "'n1'"),
+        ("kill", "crash", "'n1'\npower-cut = 3"),
+        ("early", "fire", "'n1'"),
+        ("lost", "drop", message),
+        ("twice", "duplicate", message),
+        ("late", "delay", "{ from = 'n1', to = 'n2', nth = 0, by = '5ms' }"),
+        ("slow", "link", "{ from = 'n1', to = 'n2', latency = '90ms' }"),
+        ("slow", "network", "{ latency = '90ms' }"),
+    ];
+    for (name, key, value) in same {
+        assert_eq!(read(&format!("{name} = {value}")).unwrap(), read(&format!("{key} = {value}")).unwrap(), "{name}");
+    }
+    assert_eq!(read("power-cut = 'n1'").unwrap(), read("crash = 'n1'\npower-cut = true").unwrap());
+    assert!(read("liar = 'n1'").unwrap_err().to_string().contains("`equivocate`"));
+    assert!(read("kill = 'n1'\ncrash = 'n2'").unwrap_err().to_string().contains("cannot have both"));
+}

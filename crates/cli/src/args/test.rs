@@ -3,6 +3,7 @@
 use super::values::seed;
 use clap::Args;
 use netsplit_scenario::internal::Additions;
+use netsplit_scenario::internal::faults::{POWER_CUT, read_nemesis};
 use netsplit_scenario::program::internal::{Checks, Rules};
 use netsplit_scenario::program::maelstrom::internal::{BUDGET, workload_choices, workload_name};
 use netsplit_scenario::program::maelstrom::{Consistency, Test, Topology, Workload};
@@ -12,7 +13,6 @@ use std::ffi::OsString;
 use std::num::NonZeroU32;
 use std::path::PathBuf;
 
-const POWER_CUT: &str = "power-cut";
 const SECOND: f64 = 1e6;
 const MILLISECOND: f64 = 1e3;
 
@@ -291,7 +291,7 @@ fn fault_names() -> Vec<&'static str> {
 
 fn nemesis(text: &str) -> Result<Fault, String> {
     let is_power_cut = text.trim() == POWER_CUT;
-    let kind = if is_power_cut { Nemesis::Kill } else { one_of(Nemesis::named(text.trim()), &fault_names())? };
+    let kind = if is_power_cut { Nemesis::Kill } else { read_nemesis(text.trim()).map_err(|why| why.en)? };
     Ok(Fault { kind, is_power_cut })
 }
 

@@ -3,6 +3,7 @@
 
 use super::{Read, Reader};
 use crate::expr::{EventTest, Expr, Kind, Order};
+use crate::fault_names::timeline_key;
 use crate::mistake::{Expected, Named, Slip};
 use crate::token::Token;
 use netsplit_sim::{DEEDS, EventId, NodeId};
@@ -37,7 +38,7 @@ impl Reader<'_> {
         let Some(word) = self.word().filter(|word| !QUALIFIERS.contains(word) && !["and", "or"].contains(word)) else {
             return Ok(None);
         };
-        let deed = DEEDS.iter().find(|deed| **deed == word).copied();
+        let deed = DEEDS.iter().find(|deed| **deed == timeline_key(word)).copied();
         let names = self.names;
         match word {
             "boot" | "starts" => self.next(),
@@ -95,7 +96,7 @@ impl Reader<'_> {
         let Some(word) = self.word().filter(|word| !QUALIFIERS.contains(word) && !["and", "or"].contains(word)) else {
             return Ok(None);
         };
-        let deed = DEEDS.iter().find(|deed| **deed == word).copied();
+        let deed = DEEDS.iter().find(|deed| **deed == timeline_key(word)).copied();
         if deed.is_none() {
             return Err(self.unknown(Named::Deed, DEEDS.iter().copied()));
         }

@@ -300,17 +300,20 @@ impl<'a> Reader<'a> {
     fn value(&mut self, right: bool) -> Read<Term> {
         match self.token() {
             Token::Word(_) => return self.named(right),
-            Token::Sign("-") if matches!(self.after(), Token::Number(_)) => {
+            Token::Sign("-") if matches!(self.after(), Token::Number(_) | Token::Decimal(_)) => {
                 self.next();
-                if let Token::Number(number) = self.next() {
-                    return Ok(Term::Number(-number));
+                match self.next() {
+                    Token::Number(number) => return Ok(Term::Number(-number)),
+                    Token::Decimal(written) => return Ok(Term::Decimal(format!("-{written}"))),
+                    _ => {}
                 }
             }
-            Token::Number(_) | Token::Span(_) | Token::Text(_) => {}
+            Token::Number(_) | Token::Decimal(_) | Token::Span(_) | Token::Text(_) => {}
             _ => return Err(self.unexpected(Expected::Operand)),
         }
         match self.next() {
             Token::Number(number) => Ok(Term::Number(number)),
+            Token::Decimal(written) => Ok(Term::Decimal(written.to_owned())),
             Token::Span(span) => Ok(Term::Span(span)),
             Token::Text(text) => Ok(Term::Text(text)),
             _ => Err(self.unexpected(Expected::Operand)),

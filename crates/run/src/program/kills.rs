@@ -23,11 +23,16 @@ pub fn unusual_crash(session: &dyn Session, fault: &FaultRow) -> Option<Bilingua
     loss_in(run, fault.event)?.describe(&session.names()[fault.aim.nodes.first()?.index()])
 }
 
+/// Whether a test asks for its crashes to be power cuts.
+pub fn has_power_cuts(scenario: &Scenario) -> bool {
+    scenario.config.get(POWER_CUTS) == Some(&Tree::Bool(true))
+}
+
 /// The same test with its crashes as power cuts, if it asks for those. With `interrupts`, a crash waits for its node's next update,
 /// and interrupts the handler of that request.
 #[must_use]
 pub fn with_crash_modes(mut scenario: Scenario, interrupts: bool) -> Scenario {
-    let cuts_power = scenario.config.get(POWER_CUTS) == Some(&Tree::Bool(true));
+    let cuts_power = has_power_cuts(&scenario);
     let has_crashes = scenario.timeline.iter().any(|it| ordinary_crash(&it.what).is_some());
     if !has_crashes || !(interrupts || cuts_power) {
         return scenario;

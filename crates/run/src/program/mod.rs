@@ -4,7 +4,7 @@
 pub(crate) mod additions;
 pub(crate) mod held;
 pub(crate) mod kills;
-mod nemesis;
+pub(crate) mod nemesis;
 pub(crate) mod options;
 mod requests;
 mod saved;

@@ -1,10 +1,14 @@
 //! Plans the faults of a program's test.
 
 use crate::check::MOST_PLANNED;
-use crate::faults::spells;
+use crate::faults::{self, FaultKind};
 use crate::tree::Tree;
 use netsplit_maelstrom::Test;
-use netsplit_sim::{Dice, Intervention, Moment, NodeId, Planned, Seed, Span, Target, Time, in_order};
+use netsplit_query::internal::timeline_key;
+use netsplit_query::words::{Misspelt, quoted};
+use netsplit_sim::{
+    Bilingual, Dice, Intervention, Localise, Moment, NodeId, Planned, Seed, Span, Target, Time, in_order, told,
+};
 
 /// What sets the nemesis's draws apart from others of a seed.
 const NEMESIS: u64 = 0x4e3e_5150_0000_0000;
@@ -32,8 +36,41 @@ impl Nemesis {
     }
     /// The one with that name, or with that key in a timeline: `crash` for `kill`.
     pub fn named(name: &str) -> Option<Nemesis> {
-        Nemesis::ALL.into_iter().find(|it| spells(name, it.name()))
+        Nemesis::ALL.into_iter().find(|it| timeline_key(name) == timeline_key(it.name()))
     }
+}
+
+/// The same as [`Nemesis::named`], or what to write instead.
+///
+/// # Errors
+/// The nemesis has no fault of that name.
+pub fn read_nemesis(name: &str) -> Result<Nemesis, Bilingual> {
+    if let Some(nemesis) = Nemesis::named(name) {
+        return Ok(nemesis);
+    }
+    let given = quoted(name);
+    let known = Nemesis::ALL.map(Nemesis::name);
+    let nemesis = match faults::family_of(name) {
+        Some(FaultKind::Crash) => Nemesis::Kill,
+        Some(FaultKind::Pause) => Nemesis::Pause,
+        Some(FaultKind::Part | FaultKind::Cut) => Nemesis::Partition,
+        Some(family) => {
+            let (kind, known) = (faults::spelling(family), known.join(", "));
+            return Err(told!(
+                "the nemesis has no {given}, only {known}. To search with that fault, write `netsplit hunt RUN --only {kind}`",
+                "nemesis 没有 {given}，只有 {known}。若要用这种故障搜索，请写 `netsplit hunt RUN --only {kind}`"
+            ));
+        }
+        None => {
+            let misspelt = Misspelt::new(name, &known).localise();
+            return Err(told!([misspelt], "there is no {misspelt}", "没有 {misspelt}"));
+        }
+    };
+    let nemesis = nemesis.name();
+    Err(told!(
+        "the nemesis has {given} only as a part of {nemesis}: write {nemesis}",
+        "{given} 只是 {nemesis} 的一部分：请写 {nemesis}"
+    ))
 }
 
 pub(super) fn is_repair(what: &Intervention<Tree>) -> bool {

@@ -2,10 +2,12 @@
 
 use super::lesson::bilingual;
 use crate::check::{LONGEST_NAME, LONGEST_TEXT, check};
+use crate::faults::POWER_CUT;
 use crate::file::misread::Misread;
 use crate::file::value::{Fields, Read, Value};
 use crate::internal::lab::{Aim, Cost, LabFile, Level, MAIN, Stroke};
 use crate::problem::Problem;
+use crate::program::nemesis::read_nemesis;
 use crate::program::{Digest, LatencyDist, Nemesis, Options};
 use netsplit_maelstrom::internal::{workload_choices, workload_name};
 use netsplit_maelstrom::{Consistency, ServiceKind, Test, Topology, Workload};
@@ -227,7 +229,7 @@ fn options(fields: &mut Fields<'_, '_>, level: &mut Level) -> Read<()> {
     set(fields, "requests", &mut level.additions.requests, texts)?;
     let Level { runs, options, loss, duplicate, services, sizes, aims, checks, instruction_budget, bounds, .. } = level;
     set(fields, "latency-dist", &mut options.latency_dist, |it| choice(it, &LatencyDist::ALL, LatencyDist::name))?;
-    set(fields, "nemesis", &mut options.nemesis, |it| choices(it, &Nemesis::ALL, Nemesis::name))?;
+    set(fields, "nemesis", &mut options.nemesis, |it| one_or_many(it)?.into_iter().map(nemesis).collect())?;
     set(fields, "nemesis-interval", &mut options.nemesis_interval, micros)?;
     set(fields, "instruction-limit", &mut options.instruction_limit, |it| it.whole(INSTRUCTIONS))?;
     set(fields, "instruction-budget", instruction_budget, |it| it.whole(INSTRUCTIONS))?;
@@ -283,6 +285,13 @@ fn set<'a, 't, T>(
         *option = value;
     }
     Ok(())
+}
+
+fn nemesis(value: Value<'_, '_>) -> Read<Nemesis> {
+    match value.text()? {
+        POWER_CUT => value.bad(mistake(told!("a lab has no power cuts: write kill", "实验中没有断电：请写 kill"))),
+        name => read_nemesis(name).map_err(|why| value.wrong(mistake(why))),
+    }
 }
 
 fn count(value: Value<'_, '_>) -> Read<u32> {

@@ -82,7 +82,7 @@ pub(super) fn scenario(mut top: Fields<'_, '_>) -> Read<Reading> {
     }
     if let Some(config) = top.get("config") {
         for (key, value) in config.table()?.entries() {
-            scenario.config.insert(key, value.tree()?);
+            set(&mut scenario, key, value)?;
         }
     }
     let about = crate::check::protocol(&scenario).map_err(|error| {
@@ -159,7 +159,7 @@ fn protocol(value: Value<'_, '_>, scenario: &mut Scenario) -> Read<()> {
         scenario.config.insert(PROGRAM.to_owned(), Tree::Text(name));
         scenario.protocol = PROGRAM.to_owned();
         for (key, value) in fields.entries() {
-            scenario.config.insert(key, value.tree()?);
+            set(scenario, key, value)?;
         }
         return Ok(());
     }
@@ -167,6 +167,20 @@ fn protocol(value: Value<'_, '_>, scenario: &mut Scenario) -> Read<()> {
     fields.done()?;
     scenario.protocol = catalogue::SCRIPT.to_owned();
     scenario.config.insert(catalogue::SCRIPT.to_owned(), Tree::Text(script));
+    Ok(())
+}
+
+/// Adds a setting. Where a program takes a list of texts, a single text needs no brackets.
+fn set(scenario: &mut Scenario, key: String, value: Value<'_, '_>) -> Read<()> {
+    const LISTS: [&str; 6] = ["invariants", "eventually", "sometimes", "requests", "env", "args"];
+    let tree = if scenario.protocol != PROGRAM || !LISTS.contains(&key.as_str()) {
+        value.tree()?
+    } else if value.is_text() {
+        Tree::List(vec![value.tree()?])
+    } else {
+        Tree::List(value.list()?.into_iter().map(|item| item.string().map(Tree::Text)).collect::<Read<_>>()?)
+    };
+    scenario.config.insert(key, tree);
     Ok(())
 }
 

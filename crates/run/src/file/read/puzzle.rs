@@ -12,6 +12,7 @@ use crate::names;
 use crate::problem::Problem;
 use crate::session::Session;
 use netsplit_protocols::{Bug, Impossible, Invariant, words};
+use netsplit_query::internal::SECOND_NAMES;
 use netsplit_query::words::Misspelt;
 use netsplit_sim::internal::Control;
 use netsplit_sim::{Localise, told};
@@ -113,7 +114,8 @@ impl Reader<'_> {
     fn entry(&self, entry: &Value<'_, '_>, session: &dyn Session) -> Read<Vec<Move>> {
         let mut fields = entry.clone().table()?;
         for (key, action) in ON_MESSAGES {
-            let Some(tag) = fields.read(key, Value::string)? else { continue };
+            let second = SECOND_NAMES.iter().find(|(name, usual)| *usual == key && fields.inner().get(*name).is_some());
+            let Some(tag) = fields.read(second.map_or(key, |(name, _)| name), Value::string)? else { continue };
             let [from, to] = self.ends(&mut fields)?;
             let skip = fields.read("skip", |value| value.whole(0..=MOST_MOVES))?.unwrap_or(0);
             fields.done()?;

@@ -3,7 +3,7 @@
 use super::network::behaviour;
 use super::{Doubt, Reader};
 use crate::check::TimelineSize;
-use crate::faults;
+use crate::faults::{self, POWER_CUT};
 use crate::file::misread::Misread;
 use crate::file::value::{Fields, Read, Value};
 use crate::internal::Capabilities;
@@ -11,6 +11,7 @@ use crate::problem::Problem;
 use crate::tree::Tree;
 use crate::workload::GAPS;
 use netsplit_protocols::{Impossible, Words, words};
+use netsplit_query::internal::{SECOND_NAMES, timeline_key};
 use netsplit_sim::internal::{Control, CrashMode, Decoded};
 use netsplit_sim::{Intervention, Manner, Moment, MsgName, Planned, Span, Target};
 
@@ -64,12 +65,13 @@ impl Reader<'_> {
 
     /// What one entry of the timeline does: one thing, or the same in both directions.
     pub(super) fn interventions(&self, fields: &mut Fields<'_, '_>) -> Read<Vec<Intervention<Tree>>> {
-        let (key, value) = fields.one_of(&faults::ALL.iter().map(|fault| fault.key).collect::<Vec<_>>())?;
+        let (key, value) = fault(fields)?;
         if let Some(manner) = Manner::turned(key) {
             return Ok(vec![Intervention::Turn(self.target(value)?, manner)]);
         }
         let one = match key {
             "crash" => self.crash(value, fields)?,
+            POWER_CUT => self.crash_with(value, Some(0), fields)?,
             "restart" => Intervention::Restart(self.target(value)?),
             "wipe" => Intervention::Wipe(self.target(value)?),
             "pause" => Intervention::Pause(self.target(value)?),
@@ -115,12 +117,21 @@ impl Reader<'_> {
     }
 
     fn crash(&self, node: Value<'_, '_>, fields: &mut Fields<'_, '_>) -> Read<Intervention<Tree>> {
+        let power_cut = fields.read(POWER_CUT, power_cut)?.flatten();
+        self.crash_with(node, power_cut, fields)
+    }
+
+    fn crash_with(
+        &self,
+        node: Value<'_, '_>,
+        power_cut: Option<u32>,
+        fields: &mut Fields<'_, '_>,
+    ) -> Read<Intervention<Tree>> {
         const IGNORED: Words = words(
             "`power-cut` and `effects` apply only to programs, so this is an ordinary crash. To lose writes, make the `disk` slow",
             "`power-cut` 和 `effects` 只适用于程序，因此这是一次普通崩溃。若要丢失写入，请用 `disk` 让磁盘变慢",
         );
         let effects = fields.read("effects", |value| value.whole(0..=u16::MAX))?;
-        let power_cut = fields.read("power-cut", power_cut)?.flatten();
         let mode = CrashMode { effects, power_cut };
         if mode != CrashMode::default() && !Capabilities::of_protocol(&self.scenario.protocol).needs_runtime {
             self.warn(&node, IGNORED);
@@ -191,6 +202,34 @@ impl Reader<'_> {
         };
         fields.done()?;
         Ok(what)
+    }
+}
+
+/// The fault of an entry, by its usual key, and its value. The names that it has in searches and in the nemesis are read too.
+fn fault<'a, 't>(fields: &mut Fields<'a, 't>) -> Read<(&'static str, Value<'a, 't>)> {
+    const WHICH_LIE: Words = words(
+        "say how the node lies: write `silence`, `equivocate`, `replay`, `corrupt` or `deceive` in place of `liar`",
+        "请说明节点如何说谎：把 `liar` 改为 `silence`、`equivocate`、`replay`、`corrupt` 或 `deceive`",
+    );
+    let table = fields.inner();
+    let has = |key: &&str| table.get(*key).is_some();
+    let mut keys: Vec<_> = faults::ALL.iter().map(|fault| fault.key).collect();
+    // An error that lists the keys should name each fault once.
+    keys.extend(SECOND_NAMES.map(|(name, _)| name).into_iter().chain(["slow", "liar"]).filter(has));
+    // Beside a crash, this key only says what kind of crash it is.
+    let names_node = table.get(POWER_CUT).is_some_and(|value| value.get_ref().is_str());
+    if names_node && !keys.iter().any(has) {
+        keys.push(POWER_CUT);
+    }
+    let (key, value) = fields.one_of(&keys)?;
+    match key {
+        "liar" => value.bad(Problem::Impossible(Impossible::new("timeline", WHICH_LIE))),
+        "slow" => {
+            let link = value.clone().table()?.inner();
+            let has_ends = link.get("from").is_some() || link.get("to").is_some();
+            Ok((if has_ends { "link" } else { "network" }, value))
+        }
+        _ => Ok((timeline_key(key), value)),
     }
 }
 
