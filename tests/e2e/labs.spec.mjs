@@ -14,7 +14,7 @@ const { open } = lab();
 
 test("the site lists every lab, in both languages and without its solutions", () => {
   assert.deepEqual([...fileOf("course").matchAll(/"lab\/(.*?)"/g)].map(([, name]) => name).sort(), NAMES.toSorted());
-  assert.deepEqual(readdirSync(join(DIST, "labs")).sort(), [...NAMES.map((name) => `${name}.toml`), "course.toml", "v1", "v2", "v3"].sort());
+  assert.deepEqual(readdirSync(join(DIST, "labs")).sort(), [...NAMES.map((name) => `${name}.toml`), "course.toml", "v1", "v2", "v3", "v4"].sort());
   for (const name of NAMES) {
     const count = (pattern) => fileOf(name).match(pattern)?.length;
     for (const key of ["about", "text", "picture", "hints"]) assert.equal(count(new RegExp(`^${key} = `, "gm")), 2, `${name}: ${key}`);

@@ -89,8 +89,8 @@ test("a link to one of the site's labs keeps its levels, and takes its code to t
   await page.getByRole("button", { name: "Open the current lab with my code" }).click();
   await page.locator(".exercise-origin").waitFor({ state: "detached" });
   await becomes(code(page), "// Mine.");
-  assert.deepEqual([...new Set(files())], ["labs/echo.toml", "labs/v3/echo.diff", "labs/v2/echo.diff", "labs/v1/echo.diff"]);
-  assert.match(netsplit("show", await page.evaluate(() => location.href)), /^lab = "lab\/echo@4"/m);
+  assert.deepEqual([...new Set(files())], ["labs/echo.toml", "labs/v4/echo.diff", "labs/v3/echo.diff", "labs/v2/echo.diff", "labs/v1/echo.diff"]);
+  assert.match(netsplit("show", await page.evaluate(() => location.href)), /^lab = "lab\/echo@5"/m);
   assert.deepEqual(errors, []);
 });
 

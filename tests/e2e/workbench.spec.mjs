@@ -39,7 +39,7 @@ test("a failed level opens its story, a step marks its lines, and added output a
   await page.locator('.failure-story [data-shorter="ready"]').waitFor();
   await showShorter(page);
   await stands(page, { standing: "verified", middle: "story" });
-  assert.deepEqual(await page.locator(".levels > li").evaluateAll((all) => all.map((it) => it.className)), ["open", "bad", "open"]);
+  assert.deepEqual(await page.locator(".levels > li").evaluateAll((all) => all.map((it) => it.className)), ["open", "bad", "open", "open"]);
   await page.getByRole("option", { name: /on broadcast, line 4/ }).first().click();
   await becomes(() => places(page), /on broadcast\s+tell$/);
   assert.deepEqual((await page.locator(".cm-line.lit").allInnerTexts()).map((it) => it.trim().slice(0, 5)), ["all.a", "tell(", "reply", "node."]);

@@ -47,6 +47,7 @@ impl Attack {
             Aim::Handovers => self.handovers(),
             Aim::Races => self.races(turn),
             Aim::Isolation => self.isolation(),
+            Aim::LateAnswers => self.late_answers(turn),
         }
     }
 

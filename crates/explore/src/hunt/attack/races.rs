@@ -1,4 +1,5 @@
-//! The aim `races`: a node is held up at each point of a request, while another node changes and reads the same data.
+//! The aims `races` and `late-answers`: a node is held up at each point of a request, while another node changes and reads
+//! the same data.
 //!
 //! The test has no other requests. Under a load, most points of a node belong to requests that only wait for their turn.
 
@@ -21,11 +22,18 @@ enum Holdup {
     LongPause,
     /// The rival gets in after this call and every later one.
     Starved,
-    /// The answer to its call comes after the rival is done, and after its own next request.
-    LateAnswer,
+    /// It reads, and the answer to its call comes after the rival is done, and after its own next request.
+    LateRead,
+    /// The same for an update. A node that takes the silence for a failure repeats or denies what has happened.
+    LateUpdate,
+    /// The same without a rival, so that a repeated call finds the data as the first one left it.
+    LateUpdateAlone,
 }
 
-const HOLDUPS: [Holdup; 4] = [Holdup::Overtaken, Holdup::LongPause, Holdup::Starved, Holdup::LateAnswer];
+const RACES: [Holdup; 4] = [Holdup::Overtaken, Holdup::LongPause, Holdup::Starved, Holdup::LateRead];
+const LATE_ANSWERS: [Holdup; 2] = [Holdup::LateUpdate, Holdup::LateUpdateAlone];
+/// A test of `late-answers` has time for at least so many calls, so the next one of its kind begins after them.
+const CALLS_IN_A_TEST: usize = 4;
 
 /// Makes requests that all conflict.
 struct Requests {
@@ -51,6 +59,17 @@ impl Requests {
 impl Attack {
     /// Plays until the time limit. `turn` decides the kind of holdup, and the call at which the test begins.
     pub(super) fn races(&mut self, turn: usize) {
+        self.hold_up_each_call(RACES[turn % RACES.len()], 1 + turn / RACES.len());
+    }
+
+    /// As [`Attack::races`], with late answers during updates.
+    pub(super) fn late_answers(&mut self, turn: usize) {
+        let kinds = LATE_ANSWERS.len();
+        self.hold_up_each_call(LATE_ANSWERS[turn % kinds], 1 + turn / kinds * CALLS_IN_A_TEST);
+    }
+
+    /// Holds up one request after so many calls, the next after one more, and so on.
+    fn hold_up_each_call(&mut self, holdup: Holdup, mut calls: usize) {
         let mut requests = Requests { workload: self.workload(), value: 100 };
         let mut reads = vec![self.first_keys_read()];
         if requests.workload == Workload::Kafka {
@@ -61,17 +80,15 @@ impl Attack {
             self.wait(USUAL_ANSWER, None);
             reads.push(assign);
         }
-        let holdup = HOLDUPS[turn % HOLDUPS.len()];
         self.reorders = true;
-        let mut calls = 1 + turn / HOLDUPS.len();
         while self.goes_on() {
             let node = self.server();
             let rival = NodeId(((u64::from(node.0) + 1) % self.servers) as u16);
             let read = self.draw.0.pick(&reads).cloned().expect("there is one");
             let only_reads = match holdup {
-                Holdup::LateAnswer => true,
+                Holdup::LateRead => true,
                 Holdup::Overtaken => self.draw.one_in(3),
-                Holdup::LongPause | Holdup::Starved => false,
+                Holdup::LongPause | Holdup::Starved | Holdup::LateUpdate | Holdup::LateUpdateAlone => false,
             };
             let client = self.ask_at(node, if only_reads { read.clone() } else { requests.update() });
             if (0..calls).all(|_| self.await_call(node, client)) {
@@ -95,12 +112,14 @@ impl Attack {
         requests: &mut Requests,
     ) {
         let until = self.after(LONGEST_PAUSE);
-        if holdup == Holdup::LateAnswer {
+        if matches!(holdup, Holdup::LateRead | Holdup::LateUpdate | Holdup::LateUpdateAlone) {
             self.wait(self.mean_latency.scale(3, 2), None);
             for mail in self.in_flight().into_iter().filter(|mail| mail.name.to == node) {
                 self.fault(Intervention::Delay(mail.name, LATE));
             }
-            self.overtake(rival, requests, until);
+            if holdup != Holdup::LateUpdateAlone {
+                self.overtake(rival, requests, until);
+            }
             self.ask_and_wait(rival, self.first_keys_read());
             return;
         }

@@ -200,16 +200,16 @@ fn check_level(level: &Level) -> Result<(), Bilingual> {
         level.options.test.workload,
         Workload::LinKv | Workload::Kafka | Workload::TxnRwRegister | Workload::TxnListAppend
     );
-    if level.aims.contains(&Aim::Races) && !has_keys {
-        return Err(told!("the aim races needs a workload with keys", "目标 races 要求工作负载带有键"));
-    }
-    if level.aims.iter().any(|aim| aim.makes_requests())
-        && level.sizes.iter().any(|(nodes, clients)| *nodes < 2 || *clients < 2 * nodes)
-    {
-        return Err(told!(
-            "the aims handovers and races need at least two nodes, and two clients for each (`concurrency`)",
-            "目标 handovers 和 races 要求至少两个节点，且每个节点至少有两个客户端（`concurrency`）"
-        ));
+    if let Some(aim) = level.aims.iter().find(|aim| aim.makes_requests()).map(|aim| aim.name()) {
+        if !has_keys {
+            return Err(told!("the aim {aim} needs a workload with keys", "目标 {aim} 要求工作负载带有键"));
+        }
+        if level.sizes.iter().any(|(nodes, clients)| *nodes < 2 || *clients < 2 * nodes) {
+            return Err(told!(
+                "the aim {aim} needs at least two nodes, and two clients for each (`concurrency`)",
+                "目标 {aim} 要求至少两个节点，且每个节点至少有两个客户端（`concurrency`）"
+            ));
+        }
     }
     match level.sizes.len().max(level.aims.len() + 1) {
         least if level.runs < least => Err(told!(

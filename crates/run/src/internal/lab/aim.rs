@@ -27,11 +27,13 @@ pub enum Aim {
     Races,
     /// No node hears another for the first seconds, so every first attempt fails.
     Isolation,
+    /// Each call of an update in turn has taken effect, but its answer is late.
+    LateAnswers,
 }
 
 impl Aim {
     /// All of them.
-    pub const ALL: [Aim; 11] = [
+    pub const ALL: [Aim; 12] = [
         Aim::Minority,
         Aim::EachNode,
         Aim::Restarts,
@@ -43,6 +45,7 @@ impl Aim {
         Aim::Handovers,
         Aim::Races,
         Aim::Isolation,
+        Aim::LateAnswers,
     ];
 
     /// Its name in a lab's file.
@@ -59,12 +62,13 @@ impl Aim {
             "handovers",
             "races",
             "isolation",
+            "late-answers",
         ][self as usize]
     }
 
     /// Whether it makes the test's requests, in place of the schedule.
     pub fn makes_requests(self) -> bool {
-        matches!(self, Aim::Handovers | Aim::Races)
+        matches!(self, Aim::Handovers | Aim::Races | Aim::LateAnswers)
     }
 
     /// It needs one of these kinds of faults, if there are any.
@@ -74,7 +78,7 @@ impl Aim {
             Aim::Restarts => &[Nemesis::Kill],
             Aim::Rotation | Aim::FormerLeader | Aim::Handovers | Aim::Isolation => &[Nemesis::Partition],
             Aim::Races => &[Nemesis::Pause],
-            Aim::LateMessages => &[],
+            Aim::LateMessages | Aim::LateAnswers => &[],
         }
     }
 }

@@ -31,9 +31,9 @@ const SETTING: &str = "lab";
 const FIRST_VERSION: u32 = 1;
 /// When you change the levels of a released lab, write `diff -U1 CHANGED RELEASED` for each lab to `www/labs/vN/NAME.diff` for this
 /// number, and raise it.
-const VERSION: u32 = 4;
+const VERSION: u32 = 5;
 /// The revision of the tests in each earlier version.
-const REVISIONS: [u32; VERSION as usize - 1] = [FIRST_REVISION, FIRST_REVISION, 2];
+const REVISIONS: [u32; VERSION as usize - 1] = [FIRST_REVISION, FIRST_REVISION, 2, 3];
 
 /// A version of one of the site's labs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
