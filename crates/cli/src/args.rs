@@ -13,7 +13,8 @@ use clap::{Args, CommandFactory, FromArgMatches, Parser, Subcommand};
 pub use grade::GradeArgs;
 use netsplit_check::formats::Format;
 use netsplit_check::workload::{Promise, Workload};
-use netsplit_explore::hunt::FaultBudget;
+use netsplit_scenario::fault_budget::{BudgetError, FaultBudget};
+use netsplit_scenario::internal::faults::POWER_CUT;
 use netsplit_sim::{Span, Time};
 use netsplit_study::find::Pattern;
 use netsplit_study::why::StateField;
@@ -35,30 +36,51 @@ pub struct Arguments {
     #[command(subcommand)]
     pub command: Command,
     /// The code to play in place of the run's own: a script, a WebAssembly or JavaScript file, or a scenario with its bugs
-    /// and settings. It also supplies the program that a link only names
-    #[arg(long, value_name = "FILE", global = true, display_order = 900)]
+    /// and settings. A link to a WebAssembly program needs it, because it holds only that program's digest
+    #[arg(long, value_name = "FILE", global = true, hide = true, display_order = 900)]
     pub program: Option<PathBuf>,
 }
+
+/// The subcommands in which `--program` acts. The others do not show it, but still read it, as released scripts may give it.
+const WITH_PROGRAM: [&str; 12] =
+    ["run", "link", "open", "show", "find", "export", "sweep", "hunt", "retest", "explore", "vary", "why"];
 
 impl Arguments {
     /// The command's arguments; help and mistakes end the program here.
     pub fn read() -> Arguments {
-        let command = help::with_help(Arguments::command());
+        let command = help::with_help(Arguments::described());
         // The last step of Gossip Glomers has a typographic dash in its command, and people paste it.
         let words = std::env::args_os().map(|word| if word == "–-nemesis" { "--nemesis".into() } else { word });
         let matches = command.try_get_matches_from(words).unwrap_or_else(|error| help::with_suggestion(error).exit());
-        Arguments::from_arg_matches(&matches).unwrap_or_else(|error| error.exit())
+        let mut arguments = Arguments::from_arg_matches(&matches).unwrap_or_else(|error| error.exit());
+        // `test` refuses it, because somebody meant --bin.
+        let name = matches.subcommand_name().unwrap_or_default();
+        if !WITH_PROGRAM.contains(&name) && name != "test" && arguments.program.take().is_some() {
+            crate::remark(&format!("warning: `netsplit {name}` ignores --program"));
+        }
+        arguments
+    }
+
+    /// All subcommands and options.
+    pub fn described() -> clap::Command {
+        let mut command = Arguments::command();
+        let program = command.get_arguments().find(|it| it.get_id() == "program").expect("it is declared above");
+        let shown = program.clone().hide(false);
+        for name in WITH_PROGRAM {
+            command = command.mut_subcommand(name, |subcommand| subcommand.arg(shown.clone()));
+        }
+        command
     }
 }
 
 /// What the command can do.
 #[derive(Debug, Subcommand)]
 pub enum Command {
-    /// List the protocols, the scenarios and bugs of one, or lessons, exercises or labs
+    /// List the protocols, the scenarios and bugs of one, or lessons, puzzles, exercises or labs
     ///
     /// Without a name, a terminal gets a line for each protocol, and a pipe or a file gets everything.
     List {
-        /// The name of a protocol, or one of the words lessons, exercises and labs
+        /// The name of a protocol, or one of the words lessons, puzzles, exercises and labs
         protocol: Option<String>,
         /// Print a JSON object
         #[arg(long)]
@@ -70,13 +92,7 @@ pub enum Command {
     /// performance, and a last line that begins with `verdict:`.
     Run(RunArgs),
     /// Print the link that opens a run or a lesson in the page
-    Link {
-        /// The name of a scenario, a scenario file, a link, or -
-        run: String,
-        /// Use another seed
-        #[arg(long, value_parser = seed, allow_hyphen_values = true)]
-        seed: Option<u64>,
-    },
+    Link(NamedRun),
     /// Show a run or a lesson in the browser
     ///
     /// It also takes the saved file of a program (.netsplit), and a log (.log). It serves the page until you press Ctrl-C. The
@@ -107,14 +123,12 @@ pub enum Command {
         shell: clap_complete::Shell,
     },
     /// Print a run as a scenario file, including what people did in it
-    Show {
-        /// The name of a scenario, a scenario file, a link, or -
-        run: String,
-    },
+    Show(NamedRun),
     /// Find the events that match a condition, or a pattern of messages
     ///
     /// Some conditions: 'any node.role == leader', 'event crash', 'violated', 'time > 150ms and no node.role == leader'.
     /// The manual describes all of them.
+    #[command(override_usage = "netsplit find [OPTIONS] <RUN> <CONDITION|--pattern <PATTERN>>")]
     Find(FindArgs),
     /// Write a run in the format of another tool
     Export(ExportArgs),
@@ -177,6 +191,9 @@ pub enum Command {
         /// The range of seeds; 0..1000 means 0 to 999
         #[arg(long, value_name = "FROM..TO", value_parser = seeds, default_value = "0..5000")]
         seeds: Range<u64>,
+        /// Print a JSON object for each bug
+        #[arg(long)]
+        json: bool,
     },
 }
 
@@ -193,6 +210,19 @@ pub enum Template {
         /// The folder to write to. None of its files is overwritten
         folder: PathBuf,
     },
+}
+
+/// A run, and what to change in it.
+#[derive(Debug, Args)]
+pub struct NamedRun {
+    /// The name of a scenario, a scenario file, a link, or -
+    pub run: String,
+    /// Use another seed
+    #[arg(long, value_parser = seed, allow_hyphen_values = true)]
+    pub seed: Option<u64>,
+    /// Switch on a known bug from `netsplit list PROTOCOL` (can be repeated)
+    #[arg(long, value_name = "NAME")]
+    pub bug: Vec<String>,
 }
 
 /// How to run.
@@ -227,6 +257,9 @@ pub struct RunArgs {
     /// Play again whenever the file or its script is saved, until Ctrl-C
     #[arg(long)]
     pub watch: bool,
+    /// Save the run as NAME.toml, or with its program as NAME.netsplit
+    #[arg(long, value_name = "FILE", conflicts_with = "watch")]
+    pub save: Option<PathBuf>,
 }
 
 /// What to explain.
@@ -339,6 +372,9 @@ pub struct ExportArgs {
     /// End at another time, such as 1500ms or 10s
     #[arg(long, value_name = "TIME", value_parser = time)]
     pub until: Option<Time>,
+    /// Switch on a known bug from `netsplit list PROTOCOL` (can be repeated)
+    #[arg(long, value_name = "NAME")]
+    pub bug: Vec<String>,
     /// Only this range of events; 0..500 means 0 to 499
     #[arg(long, value_name = "FROM..TO", value_parser = events)]
     pub events: Option<Range<u32>>,
@@ -380,7 +416,7 @@ pub struct SweepArgs {
     pub as_written: bool,
     /// Add only these faults to a run: crash=2,lost is up to two crashes and any number of dropped messages
     #[arg(long, value_name = "KIND[=N],...", conflicts_with = "as_written")]
-    pub only: Option<FaultBudget>,
+    pub only: Option<Only>,
     /// As JSON: an object for each seed that failed, then one with the totals
     #[arg(long)]
     pub json: bool,
@@ -390,6 +426,12 @@ pub struct SweepArgs {
     /// Stop at the first seed that fails
     #[arg(long)]
     pub first: bool,
+    /// Save the first failure as NAME.toml, or with its program as NAME.netsplit
+    #[arg(long, value_name = "FILE")]
+    pub save: Option<PathBuf>,
+    /// Keep each failing run as it was found, which is faster
+    #[arg(long)]
+    pub no_shrink: bool,
 }
 
 /// How to hunt.
@@ -420,7 +462,7 @@ pub struct HuntArgs {
     pub bug: Vec<String>,
     /// Add only these faults to a run: crash=2,lost is up to two crashes and any number of dropped messages
     #[arg(long, value_name = "KIND[=N],...")]
-    pub only: Option<FaultBudget>,
+    pub only: Option<Only>,
     #[command(flatten)]
     pub checks: test::CheckOptions,
     /// Stop at the first find, once it is shrunk
@@ -428,7 +470,10 @@ pub struct HuntArgs {
     pub first: bool,
     /// Save the first find as NAME.toml, or with its program as NAME.netsplit
     #[arg(long, value_name = "FILE")]
-    pub save: Option<std::path::PathBuf>,
+    pub save: Option<PathBuf>,
+    /// Keep each failing run as it was found, which is faster
+    #[arg(long)]
+    pub no_shrink: bool,
     /// Print a JSON object for each find, then one with the totals
     #[arg(long)]
     pub json: bool,
@@ -447,6 +492,22 @@ impl HuntArgs {
     /// How long, if there is an end.
     pub fn duration(&self) -> Option<std::time::Duration> {
         (self.time != Span::ZERO).then(|| std::time::Duration::from_nanos(self.time.0))
+    }
+}
+
+/// The value of `--only`.
+#[derive(Clone, Copy, Debug)]
+pub struct Only {
+    pub budget: FaultBudget,
+    /// A budget counts power cuts as crashes, but not every run has them.
+    pub names_power_cuts: bool,
+}
+
+impl std::str::FromStr for Only {
+    type Err = BudgetError;
+    fn from_str(text: &str) -> Result<Only, BudgetError> {
+        let names_power_cuts = text.split([',', '=']).any(|name| name.trim() == POWER_CUT);
+        Ok(Only { budget: text.parse()?, names_power_cuts })
     }
 }
 
@@ -503,6 +564,9 @@ pub struct ExploreArgs {
     /// Switch on a known bug from `netsplit list PROTOCOL` (can be repeated)
     #[arg(long, value_name = "NAME")]
     pub bug: Vec<String>,
+    /// Save the find as NAME.toml
+    #[arg(long, value_name = "FILE")]
+    pub save: Option<PathBuf>,
     /// Print a JSON object
     #[arg(long)]
     pub json: bool,
@@ -529,6 +593,12 @@ pub struct VaryArgs {
     /// The form of the output; CSV and JSON always have all figures
     #[arg(long, value_name = "FORM", value_enum, default_value_t = OutputForm::Table)]
     pub form: OutputForm,
+    /// The same as --form json
+    #[arg(long, conflicts_with = "form")]
+    pub json: bool,
+    /// Switch on a known bug from `netsplit list PROTOCOL` (can be repeated)
+    #[arg(long, value_name = "NAME")]
+    pub bug: Vec<String>,
     /// Also write plots of the figures into this file
     #[arg(long, value_name = "FILE")]
     pub svg: Option<PathBuf>,
@@ -548,6 +618,9 @@ pub struct LessonArgs {
     /// Print the Chinese texts
     #[arg(long)]
     pub chinese: bool,
+    /// Print only the mistakes, as a JSON object
+    #[arg(long)]
+    pub json: bool,
 }
 
 /// How to judge histories.
@@ -569,6 +642,9 @@ pub struct CheckArgs {
     /// Print the evidence for each verdict
     #[arg(long)]
     pub explain: bool,
+    /// Print a JSON object for each file and level
+    #[arg(long)]
+    pub json: bool,
     /// Give up after this many steps
     #[arg(long, value_name = "N", default_value_t = netsplit_scenario::program::maelstrom::internal::BUDGET.steps)]
     pub steps: u64,

@@ -2,11 +2,12 @@
 
 use crate::input::InputError;
 use crate::threads::threads;
-use crate::{CommandError, ExitStatus, list};
+use crate::{CommandError, ExitStatus, list, terminal};
 use netsplit_explore::hunt::effort_to_find;
 use netsplit_scenario::catalogue;
 use netsplit_study::sweep;
 use netsplit_text::words::quoted;
+use serde_json::json;
 use std::io::Write;
 use std::ops::Range;
 
@@ -15,27 +16,49 @@ const MOST_WORK: u64 = 40_000_000;
 
 /// Prints a row for every bug, or for those that are named. A bug that neither a seed nor a hunt finds is a failure: then its
 /// invariant proves nothing.
-pub fn bugs(names: &[String], seeds: &Range<u64>, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
+pub fn bugs(
+    names: &[String],
+    seeds: &Range<u64>,
+    json: bool,
+    out: &mut impl Write,
+) -> Result<ExitStatus, CommandError> {
     names.iter().try_for_each(|name| check_name(name))?;
     let threads = threads(None);
     let mut verdict = ExitStatus::Well;
-    writeln!(
-        out,
-        "| protocol | bug | invariant | seeds that find it | median seeds to find it | first | turns of a hunt | its work |"
-    )?;
-    writeln!(out, "|---|---|---|--:|--:|--:|--:|--:|")?;
+    if !json {
+        writeln!(
+            out,
+            "| protocol | bug | invariant | seeds that find it | median seeds to find it | first | turns of a hunt | its work |"
+        )?;
+        writeln!(out, "|---|---|---|--:|--:|--:|--:|--:|")?;
+    }
     for about in catalogue::protocols() {
         for bug in about.bugs.iter().filter(|bug| names.is_empty() || is_named(names, about.name, bug.name)) {
+            // All bugs take hours.
+            if terminal::is_closed() {
+                return Ok(ExitStatus::Violated);
+            }
             let rate = sweep::bug_rate(about, bug, seeds.clone(), threads).map_err(InputError::Unplayable)?;
             let (found, run, permille) = (rate.found.len(), rate.seeds.end - rate.seeds.start, rate.permille());
             let number = |number: Option<u64>| number.map_or_else(|| "-".to_owned(), |number| number.to_string());
-            let (median, first) = (number(rate.median()), number(rate.found.first().copied()));
-            write!(out, "| {} | {} | {} ", about.name, bug.name, bug.breaks)?;
-            write!(out, "| {found} of {run} ({}.{} %) | {median} | {first} ", permille / 10, permille % 10)?;
-            out.flush()?;
+            let (median, first) = (rate.median(), rate.found.first().copied());
+            if !json {
+                write!(out, "| {} | {} | {} ", about.name, bug.name, bug.breaks)?;
+                write!(out, "| {found} of {run} ({}.{} %) ", permille / 10, permille % 10)?;
+                write!(out, "| {} | {} ", number(median), number(first))?;
+                out.flush()?;
+            }
             let effort = effort_to_find(about, bug, MOST_WORK).map_err(InputError::Unplayable)?;
             let (turns, work) = effort.map(|it| (it.turns, it.work.div_ceil(1_000))).unzip();
-            writeln!(out, "| {} | {} |", number(turns), number(work))?;
+            if json {
+                let row = json!({
+                    "protocol": about.name, "bug": bug.name, "invariant": bug.breaks, "seeds": run, "found": found,
+                    "median": median, "first": first, "turns": turns, "work": work,
+                });
+                writeln!(out, "{row}")?;
+            } else {
+                writeln!(out, "| {} | {} |", number(turns), number(work))?;
+            }
             out.flush()?;
             if rate.found.is_empty() && turns.is_none() {
                 verdict = ExitStatus::Violated;

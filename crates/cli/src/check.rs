@@ -7,6 +7,7 @@ use netsplit_check::object::Unfit;
 use netsplit_check::verdict::Budget;
 use netsplit_check::workload::{Finding, History, Options, Promise, Refusal, Unread, Workload};
 use netsplit_text::line;
+use serde_json::json;
 use std::io::Write;
 use std::time::Instant;
 
@@ -32,6 +33,9 @@ pub fn check(how: &CheckArgs, out: &mut impl Write) -> Result<ExitStatus, Comman
             Err(why) => {
                 refused += 1;
                 out.flush()?;
+                if how.json {
+                    writeln!(out, "{}", json!({ "file": file, "holds": null, "error": why }))?;
+                }
                 remark(&format!("{file}: {why}"));
             }
         }
@@ -58,7 +62,7 @@ fn judge(
         Ok(Ok(history)) => history,
         Ok(Err(too_large @ Unread::TooLarge(_))) => {
             tell(&format!("{too_large}; raise --memory"));
-            levels.iter().try_for_each(|level| print(out, file, *level, None, 0.0))?;
+            levels.iter().try_for_each(|level| print(out, how, file, *level, None, 0.0, b""))?;
             return Ok(Ok(false));
         }
         Ok(Err(why)) => return Ok(Err(why.to_string())),
@@ -92,10 +96,11 @@ fn judge(
         }
         all_hold &= finding.holds() == Some(true);
         failed |= finding.holds() == Some(false);
-        print(out, file, *level, finding.holds(), milliseconds)?;
+        let mut evidence = Vec::new();
         if how.explain {
-            explain(&finding, contents, out)?;
+            explain(&finding, contents, &mut evidence)?;
         }
+        print(out, how, file, *level, finding.holds(), milliseconds, &evidence)?;
     }
     if let Some(hint) = failed.then(|| hints::after_failure(how, model, &history, options)).flatten() {
         tell(&hint);
@@ -105,11 +110,21 @@ fn judge(
 
 fn print(
     out: &mut impl Write,
+    how: &CheckArgs,
     file: &str,
     level: Promise,
     holds: Option<bool>,
     milliseconds: f64,
+    evidence: &[u8],
 ) -> std::io::Result<()> {
+    if how.json {
+        let mut row = json!({ "file": file, "level": level.name(), "holds": holds, "milliseconds": milliseconds });
+        if how.explain {
+            row["evidence"] = String::from_utf8_lossy(evidence).lines().map(str::trim).collect();
+        }
+        return writeln!(out, "{row}");
+    }
     let word = holds.map_or("unknown", |holds| if holds { "true" } else { "false" });
-    writeln!(out, "{}\t{}\t{word}\t{milliseconds:.1}", line(file), level.name())
+    writeln!(out, "{}\t{}\t{word}\t{milliseconds:.1}", line(file), level.name())?;
+    out.write_all(evidence)
 }

@@ -3,7 +3,7 @@
 use crate::args::{ExportArgs, ImportShivizArgs};
 use crate::input::InputError;
 use crate::io_error::describe;
-use crate::{CommandError, ExitStatus, input, log_file, play, remark};
+use crate::{CommandError, ExitStatus, input, input_files, log_file, output_file, play, remark};
 use netsplit_exchange::internal::{RecordedTest, export_with};
 use netsplit_exchange::shiviz::{self, Event, Execution, Log, LogError};
 use netsplit_exchange::{ExportFormat, Replay};
@@ -51,7 +51,7 @@ pub fn export(how: &ExportArgs, out: &mut impl Write) -> Result<ExitStatus, Comm
     let exported = export_with(&mut *session, how.to, wanted.clone(), how.bodies);
     match &how.output {
         None => out.write_all(exported.text.as_bytes())?,
-        Some(path) => crate::output_file::write(path, exported.text.as_bytes())?,
+        Some(path) => output_file::write(path, exported.text.as_bytes())?,
     }
     let (events, end) = (exported.events, wanted.end.min(session.cursor().events));
     if events.end < end {
@@ -70,11 +70,18 @@ fn played(how: &ExportArgs) -> Result<Box<dyn Session>, CommandError> {
         if matches!(how.to, ExportFormat::History | ExportFormat::Edn) {
             return Err(refusal(&how.run, log_file::NO_HISTORY));
         }
-        let options = [("--seed", how.seed.is_some()), ("--until", how.until.is_some()), ("--bodies", how.bodies)];
+        let options = [
+            ("--seed", how.seed.is_some()),
+            ("--until", how.until.is_some()),
+            ("--bug", !how.bug.is_empty()),
+            ("--bodies", how.bodies),
+        ];
         return Ok(Box::new(open_log(&how.run, &options)?.0));
     }
     let mut input = input::read_until(&how.run, how.until)?;
     input.reseed(how.seed);
+    input.add_bugs(&how.bug);
+    how.output.as_deref().map(output_file::check).transpose()?;
     let mut session = input.start()?;
     play::to_the_end(&mut *session, how.until.unwrap_or_else(|| play::end(&input)));
     Ok(session)
@@ -112,11 +119,11 @@ pub fn import_shiviz(how: &ImportShivizArgs, out: &mut impl Write) -> Result<Exi
 fn read(log: &str) -> Result<String, BadLog> {
     let unreadable = |error| BadLog::Unreadable(log.to_owned(), error);
     let from: Box<dyn Read> = match log {
-        "-" => Box::new(std::io::stdin().lock()),
+        "-" => Box::new(input_files::stdin()),
         path if std::fs::metadata(path).is_ok_and(|file| file.len() > LONGEST_LOG) => {
             return Err(BadLog::TooLong(log.to_owned(), LONGEST_LOG));
         }
-        path => Box::new(std::fs::File::open(path).map_err(unreadable)?),
+        path => Box::new(input_files::open(Path::new(path)).map_err(unreadable)?),
     };
     let mut bytes = Vec::new();
     from.take(LONGEST_LOG + 1).read_to_end(&mut bytes).map_err(unreadable)?;

@@ -3,7 +3,7 @@
 use crate::args::ExploreArgs;
 use crate::input::{self, InputError};
 use crate::threads::threads;
-use crate::{CommandError, ExitStatus, never_ran, patience, remark};
+use crate::{CommandError, ExitStatus, find_file, never_ran, patience, remark};
 use netsplit_explore::space::{Bounds, Explored, MOST_NODES, Scope, Standing, requests, shared, tolerated};
 use netsplit_scenario::internal::{Capabilities, faults};
 use netsplit_scenario::{check::check, names};
@@ -27,6 +27,7 @@ pub fn explore(how: &ExploreArgs, out: &mut impl Write) -> Result<ExitStatus, Co
         let large = format!("with more than {MOST_NODES} nodes, there are too many orders to try: use `netsplit hunt`");
         return Err(InputError::Unknown(large).into());
     }
+    how.save.iter().try_for_each(|path| find_file::check(path, &base))?;
     let asks = requests(about, &base, how.requests);
     let bounds = Bounds {
         timeouts: how.timeouts,
@@ -49,6 +50,11 @@ pub fn explore(how: &ExploreArgs, out: &mut impl Write) -> Result<ExitStatus, Co
         return Err(InputError::Unknown(nothing).into());
     };
     let link = explored.scenario.clone().map(link_to).transpose().map_err(InputError::Unplayable)?;
+    // Neither the file nor the output is lost if the other cannot be written.
+    let saved = match (&how.save, &explored.scenario, &link) {
+        (Some(path), Some(found), Some(link)) => find_file::write(path, found, link),
+        _ => Ok(()),
+    };
     let found_nothing = !matches!(explored.standing, Standing::Found(_));
     // An exploration has no latencies to compare.
     let mut beyond: Vec<_> = explored.scenario.iter().flat_map(|found| NetworkExcess::of(found, &base)).collect();
@@ -72,6 +78,7 @@ pub fn explore(how: &ExploreArgs, out: &mut impl Write) -> Result<ExitStatus, Co
             never_ran::tell(&base, &covered, out)?;
         }
     }
+    saved?;
     let is_complete = matches!(explored.standing, Standing::Whole | Standing::Deep);
     Ok(if is_complete && scope.checks_a_promise() { ExitStatus::Well } else { ExitStatus::Violated })
 }

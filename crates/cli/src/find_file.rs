@@ -1,8 +1,7 @@
-//! The file that `--save` of `hunt` and `retest` names.
+//! The file that `--save` of a search or of `run` names.
 
 use crate::input::InputError;
-use crate::output_file::is_same_file;
-use crate::{CommandError, programs};
+use crate::{CommandError, output_file};
 use netsplit_scenario::fault_budget::FaultBudget;
 use netsplit_scenario::link::{decode, encode};
 use netsplit_scenario::program::{self, SAVED_ENDING};
@@ -16,20 +15,16 @@ pub fn ending(scenario: &Scenario) -> &'static str {
 }
 
 /// Refuses a file before the search begins. It is written only once there is a find.
-pub fn check(path: &Path, run: &str, base: &Scenario) -> Result<(), InputError> {
+pub fn check(path: &Path, base: &Scenario) -> Result<(), InputError> {
     let ending = ending(base);
     let why = if !path.to_string_lossy().ends_with(ending) {
-        format!("this find is saved as NAME{ending}")
-    } else if is_same_file(path, Path::new(run)) {
-        "that would overwrite the run that is searched; choose another name".to_owned()
-    } else if programs::given().is_some_and(|given| is_same_file(path, given)) {
-        "that would overwrite the file of --program; choose another name".to_owned()
+        format!("this run is saved as NAME{ending}")
     } else if path.is_dir() {
         "that is a folder".to_owned()
     } else if path.parent().is_some_and(|folder| folder != Path::new("") && !folder.is_dir()) {
         "there is no such folder".to_owned()
     } else {
-        return Ok(());
+        return output_file::check(path).map_err(|error| InputError::Unknown(error.to_string()));
     };
     Err(InputError::Unknown(format!("--save {}: {why}", path.display())))
 }
@@ -66,5 +61,5 @@ pub fn write(path: &Path, find: &Scenario, link: &str) -> Result<(), CommandErro
         Some(bytes) => program::pack(link, &bytes),
         None => file::print(find).into_bytes(),
     };
-    crate::output_file::write(path, bytes.as_ref())
+    output_file::write(path, bytes.as_ref())
 }

@@ -6,7 +6,7 @@ use crate::input::{self, InputError};
 use crate::patience::{self, Patience};
 use crate::progress::{self, Status};
 use crate::threads::threads;
-use crate::{CommandError, ExitStatus, find_file, invariants, only, remark, shell};
+use crate::{CommandError, ExitStatus, find_file, invariants, only, remark, shell, terminal};
 use netsplit_explore::hunt::{Catch, Covered, FaultBudget, Hunter, Shrinking, Small, Tally, Wanted};
 use netsplit_explore::internal::NeededFaults;
 use netsplit_explore::space::MOST_NODES;
@@ -16,7 +16,7 @@ use netsplit_study::internal::find_remark;
 use netsplit_study::sweep::link_to;
 use serde_json::json;
 use std::collections::BTreeMap;
-use std::io::{ErrorKind, Write};
+use std::io::Write;
 use std::sync::mpsc::{Receiver, Sender, channel};
 use std::time::{Duration, Instant};
 
@@ -24,6 +24,8 @@ use std::time::{Duration, Instant};
 enum News {
     /// The first catch of its kind, before it is shrunk: what it is, its run, and its events.
     First(String, u64, u32),
+    /// That catch as it was found, if it is to be saved.
+    Unshrunk(Box<Small>),
     /// How far the shrinking of such a catch is.
     Shrinking(String, Shrinking),
     /// A catch; made small, if it is worth telling; and whether shrinking gave up.
@@ -58,8 +60,8 @@ pub fn hunt(how: &HuntArgs, out: &mut impl Write) -> Result<ExitStatus, CommandE
     }
     // A mistake in it is told before anything else happens.
     how.find.as_deref().map(|text| condition(text, &base)).transpose()?;
-    how.save.iter().try_for_each(|path| find_file::check(path, run, &base))?;
-    let only = how.only.map(|asked| only::tolerated(asked, &base));
+    how.save.iter().try_for_each(|path| find_file::check(path, &base))?;
+    let only = how.only.map(|asked| only::tolerated(asked, &base)).transpose()?;
     let (started, patience) = (Instant::now(), patience::until_interrupted(how.duration()));
     let (tell, news) = channel();
     let threads = threads(how.threads) as u64;
@@ -67,7 +69,7 @@ pub fn hunt(how: &HuntArgs, out: &mut impl Write) -> Result<ExitStatus, CommandE
     let mut summary = Summary::default();
     summary.searched = if how.json { Some(link_to(base.clone()).map_err(InputError::Unplayable)?) } else { None };
     (summary.part, summary.condition) = (Some(how.part), how.find.clone());
-    summary.only = how.only.map(|budget| budget.to_string());
+    summary.only = how.only.map(|only| only.budget.to_string());
     (summary.seed, summary.most_faults) = (how.seed, how.faults);
     let heard = std::thread::scope(|scope| {
         for thread in 0..threads {
@@ -83,11 +85,7 @@ pub fn hunt(how: &HuntArgs, out: &mut impl Write) -> Result<ExitStatus, CommandE
         drop(tell);
         hear(news, how, &base, (started, &patience), &mut summary, out).inspect_err(|_| patience.end())
     });
-    match heard {
-        // Whoever was reading has seen enough, and it was no good news.
-        Err(CommandError::Output(error)) if error.kind() == ErrorKind::BrokenPipe => return Ok(summary.verdict()),
-        heard => heard?,
-    }
+    heard?;
     summary.seconds = started.elapsed().as_secs_f64();
     if !summary.finds.is_empty() && how.find.is_none() && !how.json {
         suggest_retest(how, &base);
@@ -142,6 +140,10 @@ fn go_on(
         let Some(caught) = hunter.turn()? else { continue };
         let is_first = hunter.is_new(&caught);
         if is_first {
+            // Shrinking can take minutes, and somebody may kill the hunt meanwhile.
+            if how.save.is_some() && !how.no_shrink {
+                tell(News::Unshrunk(caught.shrink_with(&mut |_| false)?.into()));
+            }
             tell(News::First(caught.subject(), caught.number, caught.events));
         }
         let mut gave_up = false;
@@ -150,7 +152,7 @@ fn go_on(
             if is_first {
                 tell(News::Shrinking(caught.subject(), shrinking));
             }
-            let is_enough = if is_first { patience.is_interrupted() } else { patience.is_over() };
+            let is_enough = how.no_shrink || if is_first { patience.is_interrupted() } else { patience.is_over() };
             gave_up = shrinking.gave_up || is_enough;
             !is_enough
         })?;
@@ -177,11 +179,18 @@ fn hear(
     let mut report = Status::also_in_logs();
     // What was printed first. Only a shorter run of the same replaces it in the saved file.
     let mut first = None;
+    let mut has_saved = false;
+    let save = |small: &Small| {
+        let only = how.only.map(|only| only.budget);
+        how.save.iter().try_for_each(|path| find_file::write_within(path, &small.scenario, &small.link, only))
+    };
     for news in news {
         match news {
             // Other threads were stopped in the middle of their shrinking.
             News::First(..) | News::Shrinking(..) | News::Caught(_) if how.first && first.is_some() => {}
-            News::First(what, run, events) if !shortest.contains_key(&what) => {
+            // If this fails, so will saving the shrunk run, which says why.
+            News::Unshrunk(found) if !has_saved => has_saved = save(&found).is_ok(),
+            News::First(what, run, events) if !how.no_shrink && !shortest.contains_key(&what) => {
                 progress::clear();
                 remark(&format!(
                     "{what} (run {run}, {events} events, after {:.1} s); shrinking the run",
@@ -193,7 +202,7 @@ fn hear(
             News::Shrinking(what, shrinking) if shortest.get(&what) == Some(&u32::MAX) => {
                 report.show_shrinking(shrinking)
             }
-            News::First(..) | News::Shrinking(..) => {}
+            News::First(..) | News::Unshrunk(_) | News::Shrinking(..) => {}
             News::Caught(caught) => {
                 let (caught, small, gave_up) = *caught;
                 let what = caught.subject();
@@ -214,13 +223,12 @@ fn hear(
                     let needed = json!(NeededFaults::of(&small.scenario, base));
                     needed.as_object().into_iter().flatten().for_each(|(key, faults)| find[key] = faults.clone());
                     progress::clear();
+                    let saved = if *first.get_or_insert_with(|| what.clone()) == what { save(&small) } else { Ok(()) };
+                    has_saved = true;
+                    // A full disk must not hide the link.
                     tell(&find, how.json, out)?;
-                    if *first.get_or_insert_with(|| what.clone()) == what
-                        && let Some(path) = &how.save
-                    {
-                        find_file::write_within(path, &small.scenario, &small.link, how.only)?;
-                    }
-                    if how.first {
+                    saved?;
+                    if how.first || terminal::is_closed() {
                         patience.end();
                     }
                 }

@@ -1,9 +1,8 @@
 //! Reads the files of a node in JavaScript, and the runtime that it needs.
 
 use crate::io_error::describe;
-use crate::{remark, site};
+use crate::{input_files, remark, site};
 use netsplit_scenario::program::internal::javascript::{self, RUNTIME};
-use std::fs::File;
 use std::io::Read;
 use std::path::Path;
 
@@ -32,7 +31,7 @@ pub fn import(main: &Path, name: &str) -> Option<String> {
         return None;
     }
     let mut bytes = Vec::new();
-    File::open(path).and_then(|file| file.take(MOST_BYTES).read_to_end(&mut bytes)).ok()?;
+    input_files::open(&path).and_then(|file| file.take(MOST_BYTES).read_to_end(&mut bytes)).ok()?;
     Some(netsplit_text::text(bytes))
 }
 
@@ -43,6 +42,7 @@ pub fn provide_runtime() -> Result<(), String> {
     }
     let path = site::find(None).map_err(|why| format!("JavaScript needs a file of the site, but {why}"))?.join(RUNTIME);
     let unusable = |why: String| format!("JavaScript needs {}: {why}. {}", path.display(), site::how_to_get());
+    input_files::add(&path);
     let runtime = std::fs::read(&path).map_err(|error| unusable(describe(&error)))?;
     if !javascript::is_current_runtime(&runtime) {
         return Err(unusable("it is of another release, or damaged".to_owned()));

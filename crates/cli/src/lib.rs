@@ -18,6 +18,7 @@ mod history_file;
 mod hunt;
 mod hunt_summary;
 mod input;
+mod input_files;
 mod invariants;
 mod io_error;
 mod javascript;
@@ -39,6 +40,7 @@ mod progress;
 mod published;
 mod recorded;
 mod retest;
+mod saved_failure;
 mod serve;
 mod shell;
 mod site;
@@ -58,7 +60,7 @@ use netsplit_scenario::file::FileError;
 use netsplit_study::find::Mistake;
 use netsplit_study::internal::Conclusion;
 use netsplit_text::Printed;
-use std::io::{BufWriter, ErrorKind, Write};
+use std::io::Write;
 use std::process::ExitCode;
 
 /// What came of a command.
@@ -125,19 +127,13 @@ fn remark(text: &str) {
 pub fn main() -> ExitCode {
     let arguments = Arguments::read();
     programs::install(arguments.program);
-    let mut out = terminal::Output(BufWriter::new(std::io::stdout().lock()));
-    let result = carry_out(arguments.command, &mut out).and_then(|verdict| match out.flush() {
-        // The verdict is known, whether or not anybody reads all that led to it.
-        Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(error.into()),
-        _ => Ok(verdict),
-    });
-    match result {
+    let mut out = terminal::output();
+    let result = carry_out(arguments.command, &mut out);
+    let flushed = out.flush();
+    match result.and_then(|verdict| Ok(flushed.map(|()| verdict)?)) {
+        Ok(_) if patience::is_terminated() => ExitCode::from(patience::TERMINATED),
         Ok(ExitStatus::Well) => ExitCode::SUCCESS,
         Ok(ExitStatus::Violated) => ExitCode::from(1),
-        // Whoever was reading has seen enough.
-        Err(CommandError::Output(error)) if error.kind() == ErrorKind::BrokenPipe => {
-            std::process::exit(0) // not through `out`, which would try to write again
-        }
         Err(failure) => {
             let _ = writeln!(Printed(std::io::stderr()), "netsplit: {failure}");
             ExitCode::from(2)
@@ -151,14 +147,14 @@ fn carry_out(command: Command, out: &mut impl Write) -> Result<ExitStatus, Comma
         Command::Run(how) if how.watch => watch::watch(&how, out),
         Command::Run(how) if log_file::is_log(&how.run) => recorded::run(&how, out),
         Command::Run(how) => play::run(&how, out),
-        Command::Link { run, seed } => play::link(&run, seed, out),
+        Command::Link(how) => play::link(&how, out),
         Command::Open(how) => serve::open(&how, out),
         Command::Serve(how) => serve::serve(&how, out),
         Command::Site(how) => site_copy::write(&how, out),
         Command::New(Template::Course { folder }) => new::course(&folder, out),
         Command::New(Template::Node { folder }) => new::node(&folder, out),
         Command::Completions { shell } => completions::print(shell, out),
-        Command::Show { run } => play::show(&run, out),
+        Command::Show(how) => play::show(&how, out),
         Command::Find(how) => find::find(&how, out),
         Command::Export(how) => exchange::export(&how, out),
         Command::ImportShiviz(how) => exchange::import_shiviz(&how, out),
@@ -176,6 +172,6 @@ fn carry_out(command: Command, out: &mut impl Write) -> Result<ExitStatus, Comma
         Command::Course(how) => course::course(&how, out),
         Command::Grade(how) => grade::grade(&how, out),
         Command::Check(how) => check::check(&how, out),
-        Command::Bugs { names, seeds } => bugs::bugs(&names, &seeds, out),
+        Command::Bugs { names, seeds, json } => bugs::bugs(&names, &seeds, json, out),
     }
 }

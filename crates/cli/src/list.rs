@@ -1,4 +1,4 @@
-//! `netsplit list`: prints the catalogue of protocols and scenarios, or the lessons, exercises or labs.
+//! `netsplit list`: prints the catalogue of protocols and scenarios, or the lessons, puzzles, exercises or labs.
 
 use crate::input::{InputError, labs};
 use crate::{CommandError, ExitStatus};
@@ -7,6 +7,7 @@ use netsplit_protocols::About;
 use netsplit_scenario::internal::{lab, sandbox_name};
 use netsplit_scenario::{catalogue, gallery};
 use netsplit_study::lesson;
+use netsplit_study::lesson::internal::PUZZLES;
 use netsplit_text::words::{nearest, quoted};
 use serde_json::{Value, json};
 use std::io::{IsTerminal, Write};
@@ -14,11 +15,14 @@ use std::io::{IsTerminal, Write};
 /// Prints the catalogue, or one protocol of it.
 pub fn list(name: Option<&str>, json: bool, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
     let protocols = match name {
-        Some("lessons" | "lesson") => return items("lessons", &lessons(), json, out),
+        Some("lessons" | "lesson") => {
+            return items("lessons", &lessons(lesson::NAMES.iter().chain(PUZZLES)), json, out);
+        }
+        Some("puzzles" | "puzzle") => return items("puzzles", &lessons(PUZZLES.iter()), json, out),
         Some("exercises" | "exercise") => return items("exercises", &exercises(), json, out),
         Some("labs" | "lab") => return items("labs", &site_labs()?, json, out),
+        Some("protocols" | "scenarios") | None => catalogue::protocols().to_vec(),
         Some(name) => vec![protocol(name)?],
-        None => catalogue::protocols().to_vec(),
     };
     if json {
         let all: Vec<Value> = protocols.iter().map(|about| as_json(about)).collect();
@@ -36,9 +40,9 @@ pub fn list(name: Option<&str>, json: bool, out: &mut impl Write) -> Result<Exit
 /// Something that a course can list: its address and its title.
 type Item = (String, String);
 
-fn lessons() -> Vec<Item> {
+fn lessons(names: impl Iterator<Item = &'static &'static str>) -> Vec<Item> {
     let item = |name: &&str| Some((format!("lesson/{name}"), lesson::read(lesson::text(name)?).ok()?.title.en));
-    lesson::NAMES.iter().chain(lesson::internal::PUZZLES).filter_map(item).collect()
+    names.filter_map(item).collect()
 }
 
 /// The gallery's exercises.
@@ -79,7 +83,7 @@ fn overview(protocols: &[&About], out: &mut impl Write) -> std::io::Result<()> {
         writeln!(out, "{:<width$}  {}", about.name, about.title.en)?;
     }
     writeln!(out, "\n`netsplit list NAME` shows a protocol's scenarios, invariants, bugs, parts and operations.")?;
-    writeln!(out, "NAME can also be lessons, exercises or labs.")
+    writeln!(out, "NAME can also be lessons, puzzles, exercises or labs.")
 }
 
 fn scenarios(about: &About) -> Vec<(String, String)> {

@@ -19,6 +19,8 @@ pub fn merge(how: &HuntArgs, out: &mut impl Write) -> Result<ExitStatus, Command
     for file in &how.merge {
         merged.read(file)?;
     }
+    // Neither the file nor the output is lost if the other cannot be written.
+    let saved = how.save.iter().try_for_each(|path| merged.save(path));
     for find in merged.shortest.values() {
         tell(find, how.json, out)?;
     }
@@ -26,7 +28,7 @@ pub fn merge(how: &HuntArgs, out: &mut impl Write) -> Result<ExitStatus, Command
     let searched = merged.summary.searched.as_deref().filter(|_| merged.all_say_lines);
     merged.summary.scenario = searched.and_then(|link| decode(link).ok()).map(|link| link.scenario);
     merged.summary.tell(how.json, out)?;
-    how.save.iter().try_for_each(|path| merged.save(path))?;
+    saved?;
     Ok(merged.summary.verdict())
 }
 
@@ -54,13 +56,14 @@ impl Merged {
             let why = "this find's link does not hold its program: use --save in the parts";
             return Err(InputError::Unknown(format!("--save {}: {why}", path.display())).into());
         }
-        find_file::check(path, link, &found)?;
+        find_file::check(path, &found)?;
         let only = self.summary.only.as_deref().and_then(|only| only.parse().ok());
         find_file::write_within(path, &found, link, only)
     }
 
     /// Adds what a file has.
     fn read(&mut self, file: &str) -> Result<(), CommandError> {
+        crate::input_files::add(Path::new(file));
         let bytes = std::fs::read(file).map_err(|error| InputError::Unreadable(file.to_owned(), error))?;
         let text = netsplit_text::text(bytes);
         let mut open = Vec::new();

@@ -1,12 +1,20 @@
 //! `--only` of `hunt` and `sweep`, beside what the scenario tolerates.
 
+use crate::args::Only;
+use crate::input::InputError;
 use crate::remark;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::fault_budget::{FaultBudget, FaultKind};
-use netsplit_scenario::internal::faults::plural;
+use netsplit_scenario::internal::faults::{has_power_cuts, plural};
 
 /// The faults that were asked for, as far as the scenario tolerates them. Warns of those that it does not.
-pub fn tolerated(asked: FaultBudget, scenario: &Scenario) -> FaultBudget {
+pub fn tolerated(only: Only, scenario: &Scenario) -> Result<FaultBudget, InputError> {
+    if only.names_power_cuts && !has_power_cuts(scenario) {
+        let why = "--only power-cut: the crashes of this run are no power cuts. Write crash, or make the run with \
+                   `netsplit test --nemesis power-cut`";
+        return Err(InputError::Unknown(why.to_owned()));
+    }
+    let asked = only.budget;
     let budget = scenario.tolerates().budget(Some(asked)).unwrap_or(asked);
     for (name, kind) in FaultKind::NAMED {
         match budget.most(kind) {
@@ -23,5 +31,5 @@ pub fn tolerated(asked: FaultBudget, scenario: &Scenario) -> FaultBudget {
             _ => {}
         }
     }
-    budget
+    Ok(budget)
 }

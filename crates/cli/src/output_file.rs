@@ -1,23 +1,71 @@
-//! Writes an output file whole or not at all: it is written beside its place, and then renamed.
+//! Writes an output file whole or not at all: it is written beside its place, and then renamed. An input is never replaced, and
+//! replacing any other file is said.
 
-use crate::CommandError;
+use crate::{CommandError, input_files, progress, remark};
 use std::fs::{self, File};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
+use std::sync::{Mutex, MutexGuard, PoisonError};
 
-/// Fails if writing would, so that no long work is lost. It leaves no file.
+/// The files that this command has written. It may replace those without a word.
+static WRITTEN: Mutex<Vec<PathBuf>> = Mutex::new(Vec::new());
+
+fn written() -> MutexGuard<'static, Vec<PathBuf>> {
+    WRITTEN.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+/// Fails if writing would, so that no long work is lost. Call it after the inputs are read. It leaves no file.
 pub fn check(path: &Path) -> Result<(), CommandError> {
+    refuse_input(path)?;
     if is_stream(path) {
         return Ok(());
     }
-    let tried = create_beside(path).map(|(temporary, _)| temporary).and_then(fs::remove_file);
-    tried.map_err(|error| CommandError::File(path.display().to_string(), error))
+    create_beside(path).map(|(temporary, _)| temporary).and_then(fs::remove_file).map_err(failed(path))
 }
 
 /// Creates or replaces a file.
 pub fn write(path: &Path, bytes: &[u8]) -> Result<(), CommandError> {
-    let written = if is_stream(path) { fs::write(path, bytes) } else { replace(path, bytes) };
-    written.map_err(|error| CommandError::File(path.display().to_string(), error))
+    refuse_input(path)?;
+    if is_stream(path) {
+        return fs::write(path, bytes).map_err(failed(path));
+    }
+    let replaces_other = is_from_before(path);
+    replace(path, bytes).map_err(failed(path))?;
+    written().push(path.to_owned());
+    if replaces_other {
+        progress::clear();
+        remark(&format!("replaced the earlier {}", path.display()));
+    }
+    Ok(())
+}
+
+/// Creates a file that is written bit by bit. Nothing if that would destroy what the path holds: use [`write`] in the end.
+pub fn create(path: &Path) -> Result<Option<File>, CommandError> {
+    check(path)?;
+    if has_content(path) {
+        return Ok(None);
+    }
+    written().push(path.to_owned());
+    File::create(path).map(Some).map_err(failed(path))
+}
+
+/// Whether a file holds something that this command has not written.
+pub fn is_from_before(path: &Path) -> bool {
+    has_content(path) && !written().iter().any(|own| own == path)
+}
+
+fn has_content(path: &Path) -> bool {
+    !is_stream(path) && path.metadata().is_ok_and(|file| file.is_file() && file.len() > 0)
+}
+
+/// The error for a file that cannot be written.
+pub fn failed(path: &Path) -> impl FnOnce(io::Error) -> CommandError {
+    move |error| CommandError::File(path.display().to_string(), error)
+}
+
+fn refuse_input(path: &Path) -> Result<(), CommandError> {
+    let Some(input) = input_files::name_of(path) else { return Ok(()) };
+    Err(failed(path)(io::Error::other(format!("that would overwrite {input}, which is an input. Name another file"))))
 }
 
 /// Whether two paths lead to one file or folder that exists.
@@ -27,7 +75,8 @@ pub fn is_same_file(one: &Path, other: &Path) -> bool {
 
 /// A pipe or a device cannot be replaced, nor can the file behind `/dev/stdout`.
 fn is_stream(path: &Path) -> bool {
-    path.starts_with("/dev") || path.exists() && !path.is_file() && !path.is_dir()
+    let is_device = path.starts_with("/dev") && !path.starts_with("/dev/shm");
+    is_device || path.exists() && !path.is_file() && !path.is_dir()
 }
 
 fn create_beside(path: &Path) -> io::Result<(PathBuf, File)> {

@@ -1,8 +1,33 @@
-//! Stops a search at its time limit or on Ctrl-C.
+//! Stops a search at its time limit, on Ctrl-C, or on SIGTERM.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
+
+/// The exit code after SIGTERM, as a shell reports it.
+pub const TERMINATED: u8 = 143;
+
+static IS_TERMINATED: AtomicBool = AtomicBool::new(false);
+
+/// Whether SIGTERM has stopped a search.
+pub fn is_terminated() -> bool {
+    IS_TERMINATED.load(Ordering::Relaxed)
+}
+
+/// `timeout` and CI end a search with SIGTERM. It gets a moment to print the smallest run so far.
+#[cfg(unix)]
+fn interrupt_on_sigterm(interrupted: Arc<AtomicBool>) {
+    const MOMENT: Duration = Duration::from_secs(5);
+    let Ok(mut signals) = signal_hook::iterator::Signals::new([signal_hook::consts::SIGTERM]) else { return };
+    std::thread::spawn(move || {
+        if signals.forever().next().is_some() {
+            IS_TERMINATED.store(true, Ordering::Relaxed);
+            interrupted.store(true, Ordering::Release);
+            std::thread::sleep(MOMENT);
+            std::process::exit(TERMINATED.into());
+        }
+    });
+}
 
 /// Shared by all who search.
 #[derive(Clone)]
@@ -21,6 +46,8 @@ pub fn until_interrupted(span: Option<Duration>) -> Patience {
             std::process::exit(130);
         }
     });
+    #[cfg(unix)]
+    interrupt_on_sigterm(interrupted.clone());
     Patience { interrupted, until: span.map(|span| Instant::now() + span) }
 }
 
@@ -31,7 +58,7 @@ impl Patience {
     }
     /// Whether somebody has ended the search, and not its time limit.
     pub fn is_interrupted(&self) -> bool {
-        self.interrupted.load(Ordering::Relaxed)
+        self.interrupted.load(Ordering::Acquire)
     }
     /// Whether it is enough.
     pub fn is_over(&self) -> bool {

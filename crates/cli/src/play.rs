@@ -1,12 +1,13 @@
 //! `netsplit run`, `link` and `show`: the commands for a single run.
 
-use crate::args::{OutputForm, RunArgs};
+use crate::args::{NamedRun, OutputForm, RunArgs};
 use crate::input::{self, Input, InputError};
 use crate::terminal;
-use crate::{CommandError, ExitStatus, mended, misses, remark};
+use crate::{CommandError, ExitStatus, find_file, mended, misses, remark, saved_failure};
 use netsplit_scenario::branches::Branches;
+use netsplit_scenario::check::check;
 use netsplit_scenario::internal::NO_MISTAKES;
-use netsplit_scenario::{Cursor, Link, Progress, Session, View, file, link as codec, script};
+use netsplit_scenario::{Cursor, Link, Progress, Scenario, Session, View, file, link as codec, script};
 use netsplit_sim::{EventId, Time};
 use netsplit_study::flaws::{Flaw, unfinished};
 use netsplit_study::internal::{Bodies, Conclusion, is_taken_over, tell_run};
@@ -21,6 +22,7 @@ pub fn run(how: &RunArgs, out: &mut impl Write) -> Result<ExitStatus, CommandErr
     let mut input = input::read_until(&how.run, how.until)?;
     input.reseed(how.seed);
     input.add_bugs(&how.bug);
+    how.save.iter().try_for_each(|path| find_file::check(path, &input.scenario))?;
     let mut session = input.start()?;
     let ledger = Ledger::observing(&mut *session);
     let verified = verify(&input, &mut *session);
@@ -38,6 +40,13 @@ pub fn run(how: &RunArgs, out: &mut impl Write) -> Result<ExitStatus, CommandErr
         );
     }
     let conclusion = Conclusion::until(&*session, until).verified(verified);
+    if let Some(path) = &how.save {
+        if conclusion.is_well() {
+            saved_failure::keep(path)?;
+        }
+        let scenario = Scenario { until, ..input.scenario.clone() }.with_deeds(&input.interventions);
+        find_file::write(path, &scenario, &of(&*session))?;
+    }
     let measure = |session: &dyn Session| {
         let mut ledger = ledger.take();
         ledger.go_on(session, u32::MAX);
@@ -176,27 +185,36 @@ fn in_json(summary: &Summary, out: &mut impl Write) -> std::io::Result<()> {
 }
 
 /// Prints the link to a run or a lesson.
-pub fn link(run: &str, seed: Option<u64>, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
-    writeln!(out, "{}", fragment(run, seed)?)?;
+pub fn link(how: &NamedRun, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
+    writeln!(out, "{}", fragment(how)?)?;
     Ok(ExitStatus::Well)
 }
 
 /// The link, without `#`, to a lesson, or to a run that is played to the first violation or else to its end.
-pub fn fragment(run: &str, seed: Option<u64>) -> Result<String, CommandError> {
-    fragment_of(input::read(run)?, seed)
+pub fn fragment(how: &NamedRun) -> Result<String, CommandError> {
+    fragment_of(changed(input::read(&how.run)?, how)?)
 }
 
-/// The same for a run that has been read.
-pub fn fragment_of(mut input: Input, seed: Option<u64>) -> Result<String, CommandError> {
-    match (&input.lesson, seed) {
-        (Some(_), Some(_)) => {
-            return Err(InputError::Unknown("a lesson takes no --seed: write it in its scenario".to_owned()).into());
-        }
-        (Some((text, 0)), None) => return Ok(codec::lesson::encode(text)),
-        (Some((text, step)), None) => return Ok(format!("{}/{}", codec::lesson::encode(text), step + 1)),
-        (None, _) => {}
+/// The run with the seed and the bugs of the options.
+fn changed(mut input: Input, how: &NamedRun) -> Result<Input, InputError> {
+    if input.lesson.is_some() && (how.seed.is_some() || !how.bug.is_empty()) {
+        return Err(InputError::Unknown("a lesson takes no --seed or --bug: write it in its scenario".to_owned()));
     }
-    input.reseed(seed);
+    input.reseed(how.seed);
+    input.add_bugs(&how.bug);
+    if !how.bug.is_empty() {
+        check(&input.scenario)?;
+    }
+    Ok(input)
+}
+
+/// The same as [`fragment`], for a run that has been read.
+pub fn fragment_of(input: Input) -> Result<String, CommandError> {
+    match &input.lesson {
+        Some((text, 0)) => return Ok(codec::lesson::encode(text)),
+        Some((text, step)) => return Ok(format!("{}/{}", codec::lesson::encode(text), step + 1)),
+        None => {}
+    }
     let mut session = input.start()?;
     match input.claim {
         Some((cursor, _)) => session.fast_forward(cursor),
@@ -228,8 +246,8 @@ pub fn of(session: &dyn Session) -> String {
 
 /// Prints the scenario file of a run. What people did becomes part of its timeline, and the run goes on until all of it has
 /// happened. Of a lesson it prints the lesson's file.
-pub fn show(run: &str, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
-    let input = input::read_to_print(run)?;
+pub fn show(how: &NamedRun, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
+    let input = changed(input::read_to_print(&how.run)?, how)?;
     let text = match input.lesson {
         Some((text, _)) => text.replace("\r\n", "\n"),
         None => file::print(&input.scenario.with_deeds(&input.interventions)),

@@ -3,7 +3,7 @@
 //! A program is only ever simulated here. Whatever file a scenario names, no process is started.
 
 use crate::io_error::describe;
-use crate::{javascript, remark};
+use crate::{input_files, javascript, remark};
 use netsplit_scenario::Scenario;
 use netsplit_scenario::internal::held;
 use netsplit_scenario::program::internal::javascript::{is_bundle, typescript_advice};
@@ -169,7 +169,7 @@ pub fn load(path: &Path) -> Result<Digest, ProgramError> {
         return Err(ProgramError::Refused(name, "this is not a file: expected a WebAssembly program".to_owned()));
     }
     let mut bytes = Vec::new();
-    std::fs::File::open(path).and_then(|file| file.take(MOST_BYTES).read_to_end(&mut bytes)).map_err(unreadable)?;
+    input_files::open(path).and_then(|file| file.take(MOST_BYTES).read_to_end(&mut bytes)).map_err(unreadable)?;
     if let Some(advice) = typescript_advice(&name) {
         return Err(ProgramError::Refused(name, advice.en));
     }

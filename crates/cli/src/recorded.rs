@@ -28,6 +28,7 @@ pub fn run(how: &RunArgs, out: &mut impl Write) -> Result<ExitStatus, CommandErr
         ("--seed", how.seed.is_some()),
         ("--until", how.until.is_some()),
         ("--bug", !how.bug.is_empty()),
+        ("--save", how.save.is_some()),
         ("--measures", how.measures.is_some()),
     ];
     let (replay, test) = open_test(&how.run, &options)?;

@@ -33,6 +33,9 @@ pub fn write(how: &SiteArgs, out: &mut impl Write) -> Result<ExitStatus, Command
             .and_then(|()| io::copy(&mut from, &mut File::create_new(&to)?));
         copied.map_err(|error| CommandError::File(to.display().to_string(), error))?;
     }
+    if !old.is_empty() {
+        remark(&format!("replaced the earlier site in {}", how.output.display()));
+    }
     if !own.is_empty() {
         let names: Vec<_> = own.iter().take(MOST_NAMED).map(|(name, _)| name.as_str()).collect();
         let more = if own.len() > MOST_NAMED { format!(" and {} more", own.len() - MOST_NAMED) } else { String::new() };

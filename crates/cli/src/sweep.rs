@@ -5,7 +5,7 @@ use crate::input::{self, InputError};
 use crate::patience::Patience;
 use crate::progress::{self, Bar, Status};
 use crate::threads::threads;
-use crate::{CommandError, ExitStatus, invariants, never_ran, only, patience};
+use crate::{CommandError, ExitStatus, find_file, invariants, never_ran, only, patience, terminal};
 use netsplit_explore::unreached::Reached;
 use netsplit_scenario::check::check;
 use netsplit_scenario::link::{Link, decode, encode};
@@ -37,9 +37,10 @@ pub fn sweep(how: &SweepArgs, out: &mut impl Write) -> Result<ExitStatus, Comman
     let stated = base.tolerates();
     if let Some(asked) = how.only {
         let mut tolerance = stated.clone();
-        tolerance.faults = Some(only::tolerated(asked, &base));
+        tolerance.faults = Some(only::tolerated(asked, &base)?);
         base = base.with_tolerance(&tolerance);
     }
+    how.save.iter().try_for_each(|path| find_file::check(path, &base))?;
     let sweep = Sweep {
         base,
         seeds: how.seeds.clone(),
@@ -49,19 +50,20 @@ pub fn sweep(how: &SweepArgs, out: &mut impl Write) -> Result<ExitStatus, Comman
     };
     let reached = Reached::default();
     let patience = patience::until_interrupted(None);
-    let report = run(&sweep, &reached, &patience, how.json, out)?;
+    let report = run(&sweep, &stated, &reached, &patience, how, out)?;
     if patience.is_interrupted() {
         crate::remark(&format!("stopped after {} of {} seeds", report.done.seeds, how.seeds.end - how.seeds.start));
     }
-    conclude(&sweep, &stated, &report, &reached, &patience, how.json, out)
+    conclude(&sweep, &stated, &report, &reached, &patience, how, out)
 }
 
 /// Plays the seeds, and prints each failure as soon as all lower seeds are played.
 fn run(
     sweep: &Sweep,
+    stated: &Tolerance,
     reached: &Reached,
     patience: &Patience,
-    json: bool,
+    how: &SweepArgs,
     out: &mut impl Write,
 ) -> Result<Report, CommandError> {
     let (due, failures) = channel();
@@ -80,12 +82,19 @@ fn run(
             let mut bar = Bar::new(sweep.seeds.end - sweep.seeds.start);
             sweep.run_watched(&watch, |done| {
                 bar.show(done.seeds, done.failed);
-                is_heard.load(Ordering::Relaxed) && !patience.is_interrupted()
+                is_heard.load(Ordering::Relaxed) && !terminal::is_closed() && !patience.is_interrupted()
             })
         });
-        let told = failures.into_iter().take(NAMED).try_for_each(|(failure, limit)| {
+        let told = failures.into_iter().take(NAMED).enumerate().try_for_each(|(nth, (failure, limit))| {
+            // The other seeds and the shrinking can take hours, and somebody may kill the sweep meanwhile.
+            if nth == 0
+                && how.save.is_some()
+                && let Ok(link) = sweep::link_with(&sweep.base, failure.seed, sweep.as_written, &mut |_| false)
+            {
+                let _is_reported_with_the_shrunk_run = save(&restored(link, sweep, stated), how);
+            }
             progress::clear();
-            tell(&failure, limit, json, out).and_then(|()| out.flush())
+            tell(&failure, limit, how.json, out).and_then(|()| out.flush())
         });
         is_heard.store(told.is_ok(), Ordering::Relaxed);
         let report = playing.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic));
@@ -117,26 +126,45 @@ impl InOrder {
 }
 
 /// The link to a seed's run. Ctrl-C ends its shrinking, with the smallest run so far.
-fn link(sweep: &Sweep, stated: &Tolerance, seed: u64, patience: &Patience) -> Result<String, InputError> {
+fn link(
+    sweep: &Sweep,
+    stated: &Tolerance,
+    seed: u64,
+    patience: &Patience,
+    how: &SweepArgs,
+) -> Result<String, InputError> {
     let mut report = Status::on_a_terminal();
     let mut gave_up = false;
+    let is_unwanted = terminal::is_closed() && how.save.is_none();
     let link = sweep::link_with(&sweep.base, seed, sweep.as_written, &mut |shrinking| {
         report.show_shrinking(shrinking);
-        gave_up = shrinking.gave_up || patience.is_interrupted();
-        !patience.is_interrupted()
+        let is_enough = how.no_shrink || is_unwanted || patience.is_interrupted();
+        gave_up = shrinking.gave_up || is_enough;
+        !is_enough
     });
     progress::clear();
     let link = link?;
-    if gave_up {
+    if gave_up && !how.no_shrink && !is_unwanted {
         crate::remark(&shrinking_gave_up().en);
     }
     let found = decode(&link).ok().filter(|_| !sweep.as_written);
     for excess in found.iter().flat_map(|found| NetworkExcess::of(&found.scenario, &sweep.base)) {
         crate::remark(&excess.localise().en);
     }
-    // The link says what the protocol tolerates, and not what `--only` has left of it.
-    let restored = |link: Link| encode(&Link { scenario: link.scenario.clone().with_tolerance(stated), ..link });
-    Ok(decode(&link).ok().filter(|_| *stated != sweep.base.tolerates()).map_or(link, restored))
+    Ok(restored(link, sweep, stated))
+}
+
+/// A link that says what the protocol tolerates, and not what `--only` has left of it.
+fn restored(link: String, sweep: &Sweep, stated: &Tolerance) -> String {
+    let restore = |link: Link| encode(&Link { scenario: link.scenario.clone().with_tolerance(stated), ..link });
+    decode(&link).ok().filter(|_| *stated != sweep.base.tolerates()).map_or(link, restore)
+}
+
+/// Writes the run of a link where `--save` says.
+fn save(link: &str, how: &SweepArgs) -> Result<(), CommandError> {
+    let Some(path) = &how.save else { return Ok(()) };
+    let found = decode(link).map_err(InputError::from)?.scenario;
+    find_file::write_within(path, &found, link, how.only.map(|only| only.budget))
 }
 
 /// A line for a seed that failed.
@@ -168,15 +196,20 @@ fn conclude(
     report: &Report,
     reached: &Reached,
     patience: &Patience,
-    json: bool,
+    how: &SweepArgs,
     out: &mut impl Write,
 ) -> Result<ExitStatus, CommandError> {
     let sweep::Done { seeds, failed, .. } = report.done;
     let first = report.failures.first();
     let seed = first.map(|first| first.seed).or(report.undecided.first().copied());
-    let link = seed.map(|seed| link(sweep, stated, seed, patience)).transpose()?;
+    let link = seed.map(|seed| link(sweep, stated, seed, patience, how)).transpose()?;
+    // Neither the file nor the output is lost if the other cannot be written.
+    let saved = match (first, &link) {
+        (Some(_), Some(link)) => save(link, how),
+        _ => Ok(()),
+    };
     let remark = link.as_ref().and_then(|link| find_remark(&decode(link).ok()?.scenario));
-    if json {
+    if how.json {
         let undecided = &report.undecided;
         let mut line = json!({ "seeds": seeds, "failed": failed, "events": report.events, "undecided": undecided });
         if let (Some(seed), Value::Object(line)) = (seed, &mut line) {
@@ -210,5 +243,6 @@ fn conclude(
         }
         writeln!(out)?;
     }
+    saved?;
     Ok(if failed == 0 && report.undecided.is_empty() { ExitStatus::Well } else { ExitStatus::Violated })
 }

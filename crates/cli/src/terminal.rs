@@ -1,20 +1,18 @@
 //! The terminal behind standard output: its colours and its width. A pipe or a file gets neither, unless `CLICOLOR_FORCE` or
 //! `COLUMNS` asks for them.
 
+use anstream::{AutoStream, ColorChoice};
 use netsplit_text::Printed;
-use std::io::{self, IsTerminal, Write};
+use std::io::{self, BufWriter, ErrorKind, Write};
 use std::sync::LazyLock;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 /// Nothing fits into fewer columns.
 const NARROWEST: usize = 40;
 const RESET: &str = "\x1b[0m";
 
-static HAS_COLOUR: LazyLock<bool> = LazyLock::new(|| {
-    let is_able = io::stdout().is_terminal()
-        && anstyle_query::clicolor() != Some(false)
-        && anstyle_query::windows::enable_ansi_colors().unwrap_or_else(anstyle_query::term_supports_color);
-    !anstyle_query::no_color() && (is_able || anstyle_query::clicolor_force())
-});
+static HAS_COLOUR: LazyLock<bool> = LazyLock::new(|| AutoStream::choice(&io::stdout()) != ColorChoice::Never);
+static IS_CLOSED: AtomicBool = AtomicBool::new(false);
 
 /// How a text stands out. Colour is never the only sign.
 #[derive(Clone, Copy)]
@@ -72,8 +70,49 @@ pub fn wrapped(text: &str, column: usize) -> Vec<String> {
     textwrap::wrap(text, options).into_iter().map(Into::into).collect()
 }
 
-/// Standard output. What files and links hold must not command the terminal, so only our own styles pass.
-pub struct Output<W>(pub W);
+/// Standard output. A closed pipe is no error: the command goes on to its verdict, and the rest of its output is dropped.
+pub fn output() -> impl Write {
+    // `Always` falls back on the console's own colours where Windows reads no escapes. `AlwaysAnsi` changes no byte.
+    let choice = if *HAS_COLOUR { ColorChoice::Always } else { ColorChoice::AlwaysAnsi };
+    Output(BufWriter::new(Pipe(AutoStream::new(io::stdout().lock(), choice))))
+}
+
+/// Whether the reader of standard output has gone. Work without an end stops then, with an exit code that is not 0.
+pub fn is_closed() -> bool {
+    IS_CLOSED.load(Ordering::Relaxed)
+}
+
+/// Takes all bytes, even if nobody reads them.
+struct Pipe<W>(W);
+
+impl<W: Write> Pipe<W> {
+    fn unless_closed(&mut self, write: impl FnOnce(&mut W) -> io::Result<()>) -> io::Result<()> {
+        if is_closed() {
+            return Ok(());
+        }
+        match write(&mut self.0) {
+            Err(error) if error.kind() == ErrorKind::BrokenPipe => {
+                IS_CLOSED.store(true, Ordering::Relaxed);
+                Ok(())
+            }
+            result => result,
+        }
+    }
+}
+
+impl<W: Write> Write for Pipe<W> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        self.unless_closed(|out| out.write_all(bytes))?;
+        Ok(bytes.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        self.unless_closed(W::flush)
+    }
+}
+
+/// What files and links hold must not command the terminal, so only our own styles pass.
+struct Output<W>(W);
 
 impl<W: Write> Write for Output<W> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {

@@ -4,7 +4,7 @@ use crate::args::{OutputForm, VaryArgs};
 use crate::input::{self, InputError};
 use crate::progress::{self, Bar};
 use crate::threads::threads;
-use crate::{CommandError, ExitStatus, remark};
+use crate::{CommandError, ExitStatus, output_file, remark};
 use netsplit_plot::{Theme, svg};
 use netsplit_scenario::LONGEST_RUN;
 use netsplit_study::performance::chart::Style;
@@ -17,7 +17,11 @@ const USUAL: [&str; 6] = ["latency-p50", "latency-p95", "throughput", "in-time",
 
 /// Plays all runs, and prints what came of them.
 pub fn vary(how: &VaryArgs, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
-    let base = |run: &String| Ok((run.clone(), input::read(run)?.scenario));
+    let base = |run: &String| {
+        let mut input = input::read(run)?;
+        input.add_bugs(&how.bug);
+        Ok((run.clone(), input.scenario))
+    };
     let (key, list) = &how.set;
     let plan = Plan {
         bases: how.runs.iter().map(base).collect::<Result<_, InputError>>()?,
@@ -26,6 +30,7 @@ pub fn vary(how: &VaryArgs, out: &mut impl Write) -> Result<ExitStatus, CommandE
         seeds: how.seeds.clone(),
         limit: how.limit,
     };
+    how.svg.as_deref().map(output_file::check).transpose()?;
     let mut variation = Variation::new(plan).map_err(InputError::Invariable)?;
     let threads = threads(how.threads);
     let mut bar = Bar::new(variation.runs() as u64);
@@ -42,7 +47,8 @@ pub fn vary(how: &VaryArgs, out: &mut impl Write) -> Result<ExitStatus, CommandE
         ));
     }
     let figures = chosen(&variation, &how.figure)?;
-    match how.form {
+    let form = if how.json { OutputForm::Json } else { how.form };
+    match form {
         OutputForm::Table => table(&variation, &figures, out)?,
         OutputForm::Csv => out.write_all(variation.csv().as_bytes())?,
         OutputForm::Json => writeln!(out, "{:#}", variation.json())?,
@@ -50,7 +56,7 @@ pub fn vary(how: &VaryArgs, out: &mut impl Write) -> Result<ExitStatus, CommandE
     if let Some(path) = &how.svg {
         let style = Style { size: (640.0, 300.0), say: |words| words.en };
         let charts: Vec<_> = figures.iter().map(|figure| style.varied(&variation, *figure)).collect();
-        crate::output_file::write(path, svg(&charts, Theme::System).as_bytes())?;
+        output_file::write(path, svg(&charts, Theme::System).as_bytes())?;
     }
     Ok(if variation.unfinished() == 0 { ExitStatus::Well } else { ExitStatus::Violated })
 }

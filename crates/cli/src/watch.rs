@@ -5,7 +5,7 @@
 
 use crate::args::RunArgs;
 use crate::input::{self, InputError};
-use crate::{CommandError, ExitStatus, play, programs, remark};
+use crate::{CommandError, ExitStatus, play, programs, remark, terminal};
 use netsplit_scenario::file;
 use netsplit_text::Printed;
 use std::io::Write;
@@ -56,6 +56,10 @@ pub fn watch(how: &RunArgs, out: &mut impl Write) -> Result<ExitStatus, CommandE
     loop {
         if played.is_some() {
             play_once(how, out)?;
+            // Nobody would hear what comes of the next version.
+            if terminal::is_closed() {
+                return Ok(ExitStatus::Violated);
+            }
             remark(&format!("watching {path}: save it to play again, or press Ctrl-C to stop"));
         } else {
             remark(&format!("{path} is gone: waiting for it to come back"));
@@ -75,7 +79,10 @@ pub fn watch(how: &RunArgs, out: &mut impl Write) -> Result<ExitStatus, CommandE
 fn play_once(how: &RunArgs, out: &mut impl Write) -> Result<(), CommandError> {
     match play::run(how, out) {
         Ok(_) => Ok(out.flush()?),
-        Err(CommandError::Input(mistake)) => Ok(writeln!(Printed(std::io::stderr()), "netsplit: {mistake}")?),
+        Err(CommandError::Input(mistake)) => {
+            let _nobody_hears = writeln!(Printed(std::io::stderr()), "netsplit: {mistake}");
+            Ok(())
+        }
         Err(failure) => Err(failure),
     }
 }

@@ -13,6 +13,9 @@ pub struct CourseArgs {
     pub course: PathBuf,
     #[arg(long, value_name = "FOLDER", help = SOLUTIONS)]
     pub solutions: Option<PathBuf>,
+    /// Print a JSON object for each finding, then one with the number of mistakes
+    #[arg(long)]
+    pub json: bool,
 }
 
 /// What to serve.
@@ -30,8 +33,8 @@ pub struct ServeArgs {
 /// What to show.
 #[derive(Debug, Args)]
 pub struct OpenArgs {
-    /// The name of a scenario or a lesson, a file, a link, or -
-    pub run: String,
+    #[command(flatten)]
+    pub run: super::NamedRun,
     #[command(flatten)]
     pub server: ServerArgs,
 }

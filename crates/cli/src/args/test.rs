@@ -130,6 +130,14 @@ pub struct TestArgs {
 }
 
 impl TestArgs {
+    /// The number, if `--nodes` got one where it takes names.
+    pub fn number_as_name(&self) -> Option<u32> {
+        match &self.nodes[..] {
+            [name] if self.node_count.is_none() => name.trim().parse().ok().filter(|number| *number != 1),
+            _ => None,
+        }
+    }
+
     /// The options of the first test. Their bounds are not checked yet.
     pub fn options(&self) -> Options {
         let mut test = Test::new(Workload::Echo);

@@ -13,6 +13,7 @@ use netsplit_scenario::file::{self, Kind};
 use netsplit_scenario::internal::lab;
 use netsplit_scenario::program::internal::javascript::LIBRARY;
 use netsplit_text::line;
+use serde_json::json;
 use std::collections::BTreeSet;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
@@ -34,10 +35,19 @@ pub fn course(how: &CourseArgs, out: &mut impl Write) -> Result<ExitStatus, Comm
     let mut mistakes = 0;
     check(courses, &files, how.solutions.as_deref(), |item, finding| {
         mistakes += usize::from(finding.is_err());
-        writeln!(out, "{}: {}", line(item), line(&finding.unwrap_or_else(|why| format!("MISTAKE: {why}"))))?;
+        if how.json {
+            let (Ok(text) | Err(text)) = &finding;
+            writeln!(out, "{}", json!({ "item": item, "mistake": finding.is_err(), "text": text }))?;
+        } else {
+            writeln!(out, "{}: {}", line(item), line(&finding.unwrap_or_else(|why| format!("MISTAKE: {why}"))))?;
+        }
         out.flush()
     })?;
-    writeln!(out, "mistakes: {mistakes}")?;
+    if how.json {
+        writeln!(out, "{}", json!({ "mistakes": mistakes }))?;
+    } else {
+        writeln!(out, "mistakes: {mistakes}")?;
+    }
     Ok(if mistakes == 0 { ExitStatus::Well } else { ExitStatus::Violated })
 }
 

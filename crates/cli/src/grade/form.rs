@@ -43,9 +43,9 @@ pub enum Form {
 /// The bytes of a file, or of standard input for `-`.
 pub fn bytes(path: &Path) -> Result<Vec<u8>, String> {
     let from: Box<dyn Read> = if path == Path::new("-") {
-        Box::new(std::io::stdin().lock())
+        Box::new(crate::input_files::stdin())
     } else {
-        Box::new(std::fs::File::open(path).map_err(|error| describe(&error))?)
+        Box::new(crate::input_files::open(path).map_err(|error| describe(&error))?)
     };
     let mut bytes = Vec::new();
     from.take(LARGEST + 1).read_to_end(&mut bytes).map_err(|error| describe(&error))?;

@@ -33,7 +33,7 @@ use crate::args::{GradeArgs, Part};
 use crate::input::{self, InputError, labs};
 use crate::progress::{self, Bar};
 use crate::threads::threads;
-use crate::{CommandError, ExitStatus, list, remark};
+use crate::{CommandError, ExitStatus, list, remark, terminal};
 use netsplit_explore::grade::Exercise;
 use netsplit_explore::internal::{Answer, Assignment};
 use netsplit_scenario::Scenario;
@@ -73,11 +73,12 @@ pub fn grade(how: &GradeArgs, out: &mut impl Write) -> Result<ExitStatus, Comman
     if let (Err(_), Some(path)) = (&written, &how.table) {
         remark(&format!("warning: grading has stopped early, so nothing is written to {path}"));
     }
-    match written.and_then(|()| report.end(&same, out)) {
+    if written.is_err() && terminal::is_closed() {
         // Nobody knows the remaining grades, so this is no success.
-        Err(CommandError::Output(error)) if error.kind() == ErrorKind::BrokenPipe => return Ok(ExitStatus::Violated),
-        written => written?,
+        return Ok(ExitStatus::Violated);
     }
+    written?;
+    report.end(&same, out)?;
     let wrong = submissions.iter().filter_map(|it| match &it.content {
         Content::WrongInput(reason) => Some(format!("{}: {reason}", it.source)),
         _ => None,
@@ -109,15 +110,22 @@ fn grade_in_order(
         progress::clear();
         let submission = &submissions[report.rows()];
         report.row(submission, &grade.doubted(&submission.doubts, assignment.levels().len()), out)?;
-        out.flush()
+        out.flush()?;
+        // Without a table, the other grades would reach nobody.
+        let is_unheard = terminal::is_closed() && how.table.is_none() && report.rows() < submissions.len();
+        if is_unheard { Err(std::io::Error::from(ErrorKind::BrokenPipe)) } else { Ok(()) }
     };
-    let mut bar = Bar::new((answers.len() * assignment.batches()) as u64);
+    let work = answers.len() * assignment.batches();
+    let mut bar = Bar::new(work as u64);
     let grades = schedule::grade_all(assignment, &answers, threads(how.threads), !how.no_shrink, |grades, batches| {
         while let Some(grade) = known(report.rows(), grades) {
             print(report, grade)?;
         }
-        let printed = report.rows();
-        bar.show_also_in_logs(batches as u64, format_args!("{printed}/{} solutions graded", submissions.len()));
+        let words = match submissions.len() {
+            1 => place_of(batches, assignment),
+            all => format!("{}/{all} solutions graded, {}% of the work", report.rows(), 100 * batches / work.max(1)),
+        };
+        bar.show_also_in_logs(batches as u64, words);
         Ok(())
     })?;
     progress::clear();
@@ -130,6 +138,19 @@ fn grade_in_order(
         print(report, grade)?;
     }
     Ok(())
+}
+
+/// Names the level and the test that follow so many passed batches.
+fn place_of(batches: usize, assignment: &Assignment) -> String {
+    let levels = assignment.levels();
+    for (level, title) in levels.iter().enumerate() {
+        let own = assignment.batches_of(level);
+        if own.contains(&batches) {
+            let (number, test, title) = (level + 1, batches - own.start + 1, netsplit_text::line(&title.en));
+            return format!("level {number} of {} ({title}), test {test} of {}", levels.len(), own.len());
+        }
+    }
+    "the tests are over".to_owned()
 }
 
 fn assignment(given: &str) -> Result<Assignment, InputError> {

@@ -1,8 +1,9 @@
 //! Reads a file or standard input as text, up to a bounded length.
 
 use super::InputError;
-use crate::{log_file, programs};
+use crate::{input_files, log_file, programs, shell};
 use netsplit_scenario::link::LONGEST_LINK;
+use netsplit_scenario::program::internal::javascript::{is_javascript, typescript_advice};
 use netsplit_scenario::{file, program};
 use std::io::Read;
 use std::path::Path;
@@ -14,7 +15,29 @@ pub fn file_text(path: &str) -> Option<Result<String, InputError>> {
 
 pub(super) fn opened(path: &str) -> Option<Result<std::fs::File, InputError>> {
     let there = path.len() < 4_096 && Path::new(path).exists();
-    there.then(|| std::fs::File::open(path).map_err(|error| InputError::Unreadable(path.to_owned(), error)))
+    there.then(|| input_files::open(Path::new(path)).map_err(|error| InputError::Unreadable(path.to_owned(), error)))
+}
+
+/// Says what to do with the source of a program, which people give where a run is expected.
+pub(super) fn refuse_source_code(name: &str) -> Result<(), InputError> {
+    const OTHER_LANGUAGES: [&str; 8] = ["py", "rb", "go", "rs", "java", "clj", "c", "cpp"];
+    let path = Path::new(name);
+    if name.len() >= 4_096 || !path.is_file() {
+        return Ok(());
+    }
+    let advice = if is_javascript(name) {
+        let file = shell::word(path);
+        format!(
+            "Make a run with `netsplit test -w WORKLOAD --simulate --bin {file} --save run.netsplit`, and give run.netsplit here"
+        )
+    } else if let Some(advice) = typescript_advice(name) {
+        advice.en
+    } else if OTHER_LANGUAGES.iter().any(|ending| path.extension().is_some_and(|own| own == *ending)) {
+        "Test it with `netsplit test -w WORKLOAD --bin PROGRAM`. Searches need it as WebAssembly".to_owned()
+    } else {
+        return Ok(());
+    };
+    Err(InputError::Unknown(format!("{name} is a program, not a run. {advice}")))
 }
 
 /// The text that describes a run. Of a run that was saved with its program, that is the link, and the program is loaded.
@@ -23,7 +46,9 @@ pub(super) fn run_text(name: &str, mut from: impl Read) -> Result<String, InputE
     let mut bytes = Vec::new();
     from.by_ref().take(1_024).read_to_end(&mut bytes).map_err(unreadable)?;
     if bytes.starts_with(programs::MAGIC) && !program::is_saved(&bytes) {
-        let why = format!("{name} is a program, not a run. Test it with `netsplit test -w WORKLOAD --bin FILE`");
+        let why = format!(
+            "{name} is a program, not a run. Test it with `netsplit test -w WORKLOAD --bin FILE --save run.netsplit`, and give run.netsplit here"
+        );
         return Err(InputError::Unknown(why));
     }
     if log_file::begins_log(&bytes) {

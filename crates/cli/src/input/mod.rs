@@ -15,8 +15,8 @@ pub use links::{LessonFile, lesson_link};
 pub use script_file::script_path;
 
 use crate::programs::{self, ProgramError};
-use crate::remark;
-use files::{opened, run_text};
+use crate::{input_files, remark};
+use files::{opened, refuse_source_code, run_text};
 use links::{as_link, of_link};
 use netsplit_scenario::check::check;
 use netsplit_scenario::internal::Capabilities;
@@ -93,11 +93,12 @@ pub fn read_with_own_code(run: &str) -> Result<Input, InputError> {
 
 fn find(run: &str, until: Time) -> Result<Input, InputError> {
     if run == "-" {
-        return understand("standard input", &run_text("standard input", std::io::stdin().lock())?, until);
+        return understand("standard input", &run_text("standard input", input_files::stdin())?, until);
     }
     if let Some(scenario) = gallery::find(run) {
         return Ok(Input::from(scenario));
     }
+    refuse_source_code(run)?;
     if let Some(text) = opened(run).map(|file| run_text(run, file?)) {
         return understand(run, &scenario_of_script(run).map_or(text, Ok)?, until);
     }
@@ -135,6 +136,8 @@ fn understand(name: &str, text: &str, until: Time) -> Result<Input, InputError> 
     }
     if let Some(scenario) = file::parse(text).ok().filter(needs_only_its_program) {
         file::doubts(text).into_iter().for_each(|doubt| remark(&format!("warning: {name}: {doubt}")));
+        // It is not opened if `--program` names another.
+        programs::path(&scenario, Some(name)).iter().for_each(|program| input_files::add(program));
         return Ok(Input { names_program: Some(name.to_owned()), ..Input::from(scenario) });
     }
     let (text, script) = &with_script(name, text)?;

@@ -6,7 +6,7 @@ mod puzzle;
 
 use crate::args::LessonArgs;
 use crate::input::{self, InputError, LessonFile};
-use crate::{CommandError, ExitStatus};
+use crate::{CommandError, ExitStatus, list};
 use misses::Before;
 use netsplit_scenario::{Refusal, Session, file};
 use netsplit_sim::{EventId, Span, Target, Time};
@@ -23,6 +23,9 @@ const LONGEST: Span = Span::secs(60);
 pub fn lesson(how: &LessonArgs, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
     let say = |text: &Bilingual| lesson::plain(if how.chinese { &text.zh } else { &text.en });
     let Some(name) = &how.lesson else {
+        if how.json {
+            return list::list(Some("lessons"), true, out);
+        }
         for name in NAMES.iter().chain(PUZZLES) {
             let (lesson, _) = read(name, lesson::text(name).unwrap_or_default())?;
             writeln!(out, "{name}: {} ({} min)", say(&lesson.title), lesson.minutes)?;
@@ -40,13 +43,17 @@ pub fn lesson(how: &LessonArgs, out: &mut impl Write) -> Result<ExitStatus, Comm
             }
         }
     };
+    let mut steps: &mut dyn Write = if how.json { &mut std::io::sink() } else { &mut *out };
     let mistakes = if file::has_notes(&given.text) {
         let (read, moves) = notes::read(&given).map_err(|error| CommandError::Lesson(name.to_owned(), error))?;
-        notes::print(&read, moves, &say, out)?
+        notes::print(&read, moves, &say, &mut steps)?
     } else {
         let (lesson, aids) = read(name, &given.text)?;
-        play(&lesson, &aids, &say, out)?
+        play(&lesson, &aids, &say, &mut steps)?
     };
+    if how.json {
+        writeln!(out, "{}", serde_json::json!({ "lesson": name, "mistakes": mistakes }))?;
+    }
     Ok(if mistakes.is_empty() { ExitStatus::Well } else { ExitStatus::Violated })
 }
 

@@ -15,18 +15,10 @@ use netsplit_study::sweep::link_to;
 use netsplit_text::Localise;
 use report::{Outcome, Report};
 use save::Destination;
-use std::io::{ErrorKind, Write};
+use std::io::Write;
 
 /// Retests the finds one by one. One that cannot be read does not stop the others.
 pub fn retest(how: &RetestArgs, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
-    match retest_all(how, out) {
-        // A closed pipe must not pass for "all are gone".
-        Err(CommandError::Output(error)) if error.kind() == ErrorKind::BrokenPipe => Ok(ExitStatus::Violated),
-        result => result,
-    }
-}
-
-fn retest_all(how: &RetestArgs, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
     let Some(program) = programs::given() else {
         return Err(InputError::Unknown("name the changed code: netsplit retest FIND --program FILE".to_owned()).into());
     };
@@ -65,7 +57,7 @@ fn retest_one(
     let own = find.read()?;
     let changed = code.put_into(&own)?;
     if let Some(destination) = destination {
-        destination.check(find, &changed)?;
+        destination.check(&changed)?;
     }
     let mut status = Status::also_in_logs();
     let result = internal::retest(&own, &changed, &mut |runs| {

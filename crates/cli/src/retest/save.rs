@@ -29,9 +29,9 @@ impl<'a> Destination<'a> {
     }
 
     /// Refuses a file before the search begins.
-    pub fn check(&self, find: &Find, changed: &Scenario) -> Result<(), InputError> {
+    pub fn check(&self, changed: &Scenario) -> Result<(), InputError> {
         match self {
-            Destination::File(path) => find_file::check(path, &find.run, changed),
+            Destination::File(path) => find_file::check(path, changed),
             Destination::Folder(_) => Ok(()),
         }
     }

@@ -1,5 +1,6 @@
 //! What `netsplit open` hands to the page.
 
+use crate::args::NamedRun;
 use crate::input::{self, InputError, LOG_ENDING};
 use crate::programs::{self, ProgramError};
 use crate::{CommandError, play};
@@ -24,7 +25,11 @@ pub struct Opened {
 }
 
 /// Finds out what `run` is. A mistake in a scenario, a lesson or a link is reported here, and not in the page.
-pub fn read(run: &str) -> Result<Opened, CommandError> {
+pub fn read(how: &NamedRun) -> Result<Opened, CommandError> {
+    if how.seed.is_some() || !how.bug.is_empty() {
+        return Ok(with_program(play::fragment(how)?));
+    }
+    let run = how.run.as_str();
     let at = |fragment: String| Ok(Opened { fragment, file: None });
     let is_program_given = programs::given().is_some();
     let without_program = |opened: Result<Opened, CommandError>| {
@@ -51,14 +56,14 @@ pub fn read(run: &str) -> Result<Opened, CommandError> {
     }
     let written = run.rsplit('#').next().unwrap_or(run).trim();
     let fragment = if path.exists() || run == "-" {
-        play::fragment(run, None)?
+        play::fragment(how)?
     } else if let Ok(sent) = link::decode(written) {
         // With its own hash, so that the page shows what its sender saw, or says that the run differs.
         let input = input::read(run)?;
         let scenario = input.scenario.clone();
         let digest = |scenario| program::named(scenario).and_then(|named| named.digest);
         if is_program_given && digest(&scenario).is_none() {
-            play::fragment_of(input, None)?
+            play::fragment_of(input)?
         } else if digest(&scenario) == digest(&sent.scenario) {
             written.to_owned()
         } else {
@@ -67,14 +72,18 @@ pub fn read(run: &str) -> Result<Opened, CommandError> {
     } else if run.contains('#') && written.contains('/') {
         return without_program(at(written.to_owned())); // An address that only the page knows, such as a step of a lesson.
     } else {
-        play::fragment(run, None)?
+        play::fragment(how)?
     };
-    // If the link only names its program, the page gets both in one file.
+    Ok(with_program(fragment))
+}
+
+/// If the link only names its program, the page gets both in one file.
+fn with_program(fragment: String) -> Opened {
     let link = link::decode(&fragment).ok().filter(|link| held::source(&link.scenario).is_none());
     let named = link.and_then(|link| program::named(&link.scenario));
     match named.and_then(|named| Some((program::program_bytes(named.digest?)?, named.name))) {
-        Some((bytes, name)) => Ok(as_file(&name, SAVED_ENDING, program::pack(&fragment, &bytes))),
-        None => at(fragment),
+        Some((bytes, name)) => as_file(&name, SAVED_ENDING, program::pack(&fragment, &bytes)),
+        None => Opened { fragment, file: None },
     }
 }
 

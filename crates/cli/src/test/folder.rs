@@ -2,12 +2,13 @@
 
 use super::outcome::Outcome;
 use crate::CommandError;
+use crate::output_file::failed;
 use netsplit_exchange::internal::records_as_json_lines;
 use netsplit_scenario::program::maelstrom::Test;
 use netsplit_scenario::program::maelstrom::internal::workload_name;
 use std::fs::{self, File};
 use std::io::Write;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::time::SystemTime;
 
 /// A folder among the temporary files. It is made when its first file is.
@@ -60,9 +61,4 @@ impl Folder {
             let _is_only_untidy = fs::remove_dir_all(&self.path);
         }
     }
-}
-
-/// The error for a file that cannot be written.
-pub fn failed(path: &Path) -> impl FnOnce(std::io::Error) -> CommandError {
-    move |error| CommandError::File(path.display().to_string(), error)
 }

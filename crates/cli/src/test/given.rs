@@ -1,6 +1,7 @@
 //! What a simulated program gets of this machine: the variables, arguments and files that the options name, and nothing else.
 
 use crate::args::TestArgs;
+use crate::input_files;
 use crate::io_error::describe;
 use netsplit_scenario::internal::held::LONGEST_SOURCE;
 use netsplit_scenario::{Scenario, Tree};
@@ -88,7 +89,7 @@ fn text_of(path: &Path) -> Result<String, String> {
         return Err(if path.exists() { "this is no ordinary file" } else { "there is no such file" }.into());
     }
     let mut bytes = Vec::new();
-    let read = std::fs::File::open(path).and_then(|file| file.take(LONGEST_SOURCE as u64 + 1).read_to_end(&mut bytes));
+    let read = input_files::open(path).and_then(|file| file.take(LONGEST_SOURCE as u64 + 1).read_to_end(&mut bytes));
     if read.map_err(|error| describe(&error))? > LONGEST_SOURCE {
         return Err(too_large());
     }

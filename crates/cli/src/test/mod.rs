@@ -19,7 +19,7 @@ use crate::{CommandError, ExitStatus, programs, remark};
 use folder::Folder;
 use netsplit_scenario::program::Options;
 use outcome::Outcome;
-use std::io::{ErrorKind, Read, Write};
+use std::io::{Read, Write};
 use std::path::Path;
 use std::time::Instant;
 
@@ -46,24 +46,27 @@ pub fn test(how: &TestArgs, out: &mut impl Write) -> Result<ExitStatus, CommandE
         let why = format!("{what} the simulation: a .wasm program, or JavaScript with --simulate");
         return Err(InputError::Unknown(why).into());
     }
+    if let Some(number) = how.number_as_name() {
+        remark(&format!(
+            "warning: --nodes takes names, so this test has one node, named \"{number}\". For {number} nodes, write --node-count {number}"
+        ));
+    }
     for left in (0..how.test_count.get()).rev() {
         let (begun, in_engine) = (Instant::now(), programs::time_in_engine());
         let mut outcome = run(how, &options)?;
-        let status = if outcome.holds() == Some(true) { ExitStatus::Well } else { ExitStatus::Violated };
         if left == 0 || outcome.holds() != Some(true) {
             outcome.next = next::commands(how, &outcome);
         }
-        let printed = if how.json {
-            writeln!(out, "{}", outcome.json(begun.elapsed(), programs::time_in_engine() - in_engine))
+        if how.json {
+            writeln!(out, "{}", outcome.json(begun.elapsed(), programs::time_in_engine() - in_engine))?;
         } else {
-            write!(out, "{outcome}")
-        };
-        match printed.and_then(|()| out.flush()) {
-            Ok(()) if matches!(status, ExitStatus::Well) => options.seed = options.seed.wrapping_add(1),
-            Err(error) if error.kind() != ErrorKind::BrokenPipe => return Err(error.into()),
-            // The verdict is known, whether or not anybody reads it.
-            _ => return Ok(status),
+            write!(out, "{outcome}")?;
         }
+        out.flush()?;
+        if outcome.holds() != Some(true) {
+            return Ok(ExitStatus::Violated);
+        }
+        options.seed = options.seed.wrapping_add(1);
     }
     Ok(ExitStatus::Well)
 }
@@ -82,7 +85,7 @@ fn run(how: &TestArgs, options: &Options) -> Result<Outcome, CommandError> {
     if outcome.holds() != Some(true) {
         // A full disk must not hide the verdict.
         outcome.folder = folder.complete(&outcome).inspect_err(|error| remark(&error.to_string())).ok();
-    } else if !how.json {
+    } else if !how.json || how.save.is_some() {
         folder.discard();
         outcome.saved = outcome.saved.filter(|_| how.save.is_some());
     }

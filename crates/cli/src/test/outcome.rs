@@ -154,6 +154,7 @@ impl Outcome {
             "verdict": self.word(),
             "reason": self.reason(),
             "seed": self.seed,
+            "nodes": self.test.nodes,
             "time": self.time.0,
             "seconds": took.as_secs_f64(),
             "interpreter_seconds": in_engine.as_secs_f64(),
@@ -183,6 +184,7 @@ impl Display for Outcome {
             None => writeln!(f, "real processes for {}: this run cannot be repeated, and has no hash", self.time)?,
         }
         writeln!(f, "seed {}", self.seed)?;
+        writeln!(f, "{} {}", self.test.nodes, if self.test.nodes == 1 { "node" } else { "nodes" })?;
         for told in self.statistics.lines().iter().chain(&self.report.remarks) {
             writeln!(f, "{}", line(&told.en))?;
         }

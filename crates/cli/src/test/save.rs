@@ -1,11 +1,10 @@
 //! The file that `--save` names.
 
-use super::folder::failed;
-use crate::CommandError;
+use super::outcome::Outcome;
 use crate::args::TestArgs;
 use crate::input::InputError;
-use std::fs::File;
-use std::path::PathBuf;
+use crate::{CommandError, output_file, saved_failure};
+use std::path::{Path, PathBuf};
 
 /// Refuses a `--save` with another ending. The page goes by it, and a slip cannot overwrite the program.
 pub fn check_ending(how: &TestArgs, ending: &str, what: &str) -> Result<(), InputError> {
@@ -17,7 +16,11 @@ pub fn check_ending(how: &TestArgs, ending: &str, what: &str) -> Result<(), Inpu
     }
 }
 
-/// Creates the file that `--save` names, if it names one.
-pub fn create(how: &TestArgs) -> Result<Option<(PathBuf, File)>, CommandError> {
-    how.save.as_ref().map(|path| Ok((path.clone(), File::create(path).map_err(failed(path))?))).transpose()
+/// Saves the run of a test. A failure that it replaces is kept, unless this one fails too.
+pub fn write(path: &Path, bytes: &[u8], outcome: &Outcome) -> Result<PathBuf, CommandError> {
+    if outcome.holds() == Some(true) {
+        saved_failure::keep(path)?;
+    }
+    output_file::write(path, bytes)?;
+    Ok(path.to_owned())
 }

@@ -83,7 +83,7 @@ pub fn run(how: &TestArgs, options: &Options, folder: &mut Folder) -> Result<Out
     if how.save.is_some() || outcome.holds() != Some(true) {
         let packed = program::pack(&link, &bytes);
         let saved = match &how.save {
-            Some(path) => output_file::write(path, &packed).map(|()| path.clone()),
+            Some(path) => save::write(path, &packed, &outcome),
             None => folder.write(&format!("run{SAVED_ENDING}"), &packed),
         };
         // A full disk must not hide the verdict. The link still holds the run.

@@ -17,7 +17,7 @@ use super::outcome::Outcome;
 use super::save;
 use crate::args::TestArgs;
 use crate::input::{InputError, LOG_ENDING};
-use crate::{CommandError, remark};
+use crate::{CommandError, input_files, output_file, remark};
 use driver::{Driver, Early};
 use netsplit_exchange::internal::NETWORK;
 use netsplit_scenario::program::maelstrom::{Address, Statistics, judge};
@@ -33,13 +33,30 @@ pub fn run(how: &TestArgs, options: &Options, folder: &mut Folder) -> Result<Out
         return Err(InputError::Unknown("--nemesis pause needs Unix, or a WebAssembly program".to_owned()).into());
     }
     save::check_ending(how, LOG_ENDING, "the recording of real processes")?;
-    // Nobody knows yet whether the test will fail, so it is always recorded.
-    let recording = save::create(how)?.map_or_else(|| folder.create(&format!("run{LOG_ENDING}")), Ok)?;
+    input_files::add(&how.bin);
+    how.arguments.iter().for_each(|argument| input_files::add(argument.as_ref()));
+    // Nobody knows yet whether the test will fail, so it is always recorded. An earlier file stays until the test is over.
+    let created = how.save.as_deref().map(output_file::create).transpose()?.flatten();
+    let recording = match how.save.clone().zip(created) {
+        Some(recording) => recording,
+        None => folder.create(&format!("run{LOG_ENDING}"))?,
+    };
+    let recorded = recording.0.clone();
     let seconds = options.test_with_repairs().last_request().div_ceil(1_000_000);
     let notice =
         format!("{} is not WebAssembly, so it runs as real processes, for about {seconds} s", how.bin.display());
     let played = play(&how.into(), options, recording, || remark(&notice));
-    Ok(played.map_err(|error| InputError::Unknown(executable::refusal(&how.bin, &error)))?)
+    let mut outcome = played.map_err(|error| InputError::Unknown(executable::refusal(&how.bin, &error)))?;
+    if let Some(path) = how.save.as_ref().filter(|path| **path != recorded) {
+        let bytes = std::fs::read(&recorded).map_err(output_file::failed(path));
+        // A full disk must not hide the verdict.
+        let saved =
+            bytes.and_then(|bytes| save::write(path, &bytes, &outcome)).inspect_err(|error| remark(&error.to_string()));
+        if saved.is_ok() || outcome.holds() == Some(true) {
+            outcome.saved = saved.ok();
+        }
+    }
+    Ok(outcome)
 }
 
 /// Plays a test, records it in a file, and calls `started` once all processes run. It is an error if one cannot be started.
