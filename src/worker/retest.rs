@@ -2,10 +2,10 @@
 
 use super::news::{Pace, tell};
 use js_sys::Function;
+use netsplit_explore::internal::retest::{Answer, retest};
 use netsplit_scenario::internal::held;
 use netsplit_scenario::{Scenario, program};
 use netsplit_sim::EventId;
-use netsplit_study::internal::{Answer, retest};
 use netsplit_study::sweep::link_to;
 use netsplit_text::{Bilingual, Localise, told};
 use serde::{Deserialize, Serialize};

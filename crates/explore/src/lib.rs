@@ -8,6 +8,7 @@
 
 pub mod grade;
 pub mod hunt;
+mod retest;
 pub mod space;
 pub mod unreached;
 
@@ -19,4 +20,9 @@ pub mod internal {
     pub use crate::hunt::known_bug::{BugReport, hunt_bug, scenario_of_bug, without_bug};
     pub use crate::hunt::needed_faults::NeededFaults;
     pub use crate::hunt::not_green::{NotGreen, why_not_green};
+
+    /// Asks whether a find still fails after its code has changed.
+    pub mod retest {
+        pub use crate::retest::{Answer, Difference, Retest, RetestError, retest};
+    }
 }

@@ -1,8 +1,8 @@
 //! A find survives an edit that mends nothing, and only a fix makes it go.
 
 use netsplit_explore::hunt::{FaultKind, Hunter};
+use netsplit_explore::internal::retest::{Answer, Retest, RetestError, retest};
 use netsplit_scenario::{Scenario, file, open, script};
-use netsplit_study::internal::{Answer, Retest, RetestError, retest};
 
 /// A sender repeats an order until it is confirmed. The bug: the receiver carries out the repeat, too.
 const ORDERS: &str = "kind sender {

@@ -21,12 +21,12 @@ mod narration;
 pub mod performance;
 pub mod picture;
 pub mod plain_narration;
-mod retest;
 pub mod sweep;
 pub mod synonyms;
 pub mod tag;
 pub mod theory;
 pub mod transcript;
+mod variant;
 pub mod vary;
 pub mod why;
 
@@ -50,17 +50,18 @@ pub mod internal {
     pub use crate::milestones::{Milestone, MilestoneKind, milestones};
     pub use crate::misses::{Miss, misses};
     pub use crate::narration::narrate;
-    pub use crate::retest::{Answer, Difference, Retest, RetestError, retest};
     pub use crate::sweep::early_timeouts::early_timeouts;
     pub use crate::sweep::excess::{NetworkExcess, is_out_of_order};
     pub use crate::sweep::hand_back::hand_back;
+    pub use crate::sweep::replay::{cut_short, first_flaw_kind};
     pub use crate::sweep::shrink::{Scope, open_branch, shrink_within, shrinking_gave_up, smallest_within};
     pub use crate::sweep::storm::unused_values;
     pub use crate::synonyms::documents::Document;
     pub use crate::synonyms::rank::ranked;
     pub use crate::theory::pictures::{aids as theory_aids, request_times, wrong_nodes};
     pub use crate::transcript::with_bodies::{tell_event, tell_run};
-    pub use crate::why::changes::Change;
+    pub use crate::variant::variant_name;
+    pub use crate::why::changes::{Change, changes};
     pub use crate::why::code::recording::recorded_fault;
     pub use crate::why::code::script::deciding_conditions;
     pub use crate::why::explanation::{all_needed, explain_with_progress, story_of};
@@ -69,6 +70,16 @@ pub mod internal {
     pub use crate::why::value::{Printer, at as part_at, path_text};
     pub use crate::why::writes::{last_change, variables_after};
     pub use netsplit_check::causal::CONVERGENCE as CAUSAL_CONVERGENCE;
+
+    /// A run as steps that keep their meaning when its code changes.
+    pub mod steps {
+        pub use crate::sweep::steps::{
+            Action, Bounds, Delivery, ExtraMessages, Followed, Step, Steps, follow, with_listed_requests,
+        };
+    }
+
+    /// The invariant of scripts that every request is answered.
+    pub const ANSWERED: &str = crate::flaws::ANSWERED;
 
     /// The invariant of a recording of real processes that stands for its test.
     pub const TEST_PASSES: &str = crate::flaws::TEST_PASSES;

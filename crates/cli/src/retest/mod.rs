@@ -10,7 +10,7 @@ use crate::patience::{self, Patience};
 use crate::progress::{self, Status};
 use crate::{CommandError, ExitStatus, programs, remark};
 use finds::Find;
-use netsplit_study::internal::{self, RetestError};
+use netsplit_explore::internal::retest::{self, RetestError};
 use netsplit_study::sweep::link_to;
 use netsplit_text::Localise;
 use report::{Outcome, Report};
@@ -60,7 +60,7 @@ fn retest_one(
         destination.check(&changed)?;
     }
     let mut status = Status::also_in_logs();
-    let result = internal::retest(&own, &changed, &mut |runs| {
+    let result = retest::retest(&own, &changed, &mut |runs| {
         status.show(format_args!("retesting {}: {runs} runs", find.name));
         !patience.is_interrupted()
     });

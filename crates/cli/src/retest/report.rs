@@ -3,7 +3,7 @@
 use super::finds::Find;
 use crate::input::InputError;
 use crate::{CommandError, ExitStatus, remark};
-use netsplit_study::internal::{Answer, Retest};
+use netsplit_explore::internal::retest::{Answer, Retest};
 use netsplit_text::{Localise, line};
 use serde_json::{Value, json};
 use std::io::{self, Write};

@@ -1,11 +1,11 @@
 //! The outcomes of client requests, and the system availability derived from them.
 
 use super::uptime::Uptime;
+pub(crate) use crate::variant::variant_name as tag;
 use netsplit_protocols::about::{REFUSALS, UNKNOWN, UNSUPPORTED};
 use netsplit_run::session::OpNow;
 use netsplit_sim::{NodeId, Span, Time};
 use serde::Serialize;
-use serde_json::Value;
 
 /// A client's request.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -92,15 +92,6 @@ impl Request {
                 self.invoked + limit
             }
         }
-    }
-}
-
-/// What an operation or an answer is called: the name of its variant.
-pub(crate) fn tag(value: &Value) -> &str {
-    match value {
-        Value::String(name) => name,
-        Value::Object(fields) => fields.keys().next().map_or("", String::as_str),
-        _ => "",
     }
 }
 

@@ -8,9 +8,10 @@ mod draw;
 pub(crate) mod early_timeouts;
 pub(crate) mod excess;
 pub(crate) mod hand_back;
-mod replay;
+pub(crate) mod replay;
 mod request_rate;
 pub(crate) mod shrink;
+#[doc(hidden)]
 pub(crate) mod steps;
 pub(crate) mod storm;
 
@@ -18,14 +19,15 @@ pub use allowance::Allowance;
 pub use anything::random_scenario;
 pub use bug_rates::{BugRate, BugRate as Hunt, bug_rate, bug_rate as hunt};
 pub use draw::{ANOTHER_KEY, Draw, requests};
-pub(crate) use replay::track_down;
+use replay::AFTER_FAILURE;
 pub use replay::{Replay, fails_at, work};
+pub(crate) use replay::{cut_short, first_flaw_kind, track_down};
 pub use shrink::{SHRINK_BUDGET, Shrinking, shrink, shrink_with, smallest, smallest_with};
 pub use storm::{filled_in, generate};
 
 use crate::assumptions::is_taken_over;
 use crate::conclusion::Conclusion;
-use crate::flaws::{Flaw, FlawKind, kinds, unfinished_kind};
+use crate::flaws::{Flaw, FlawKind};
 use netsplit_protocols::About;
 use netsplit_run::branches::Branches;
 use netsplit_run::check::Unplayable;
@@ -34,8 +36,8 @@ use netsplit_run::internal::is_intro;
 use netsplit_run::link::{Link, View, encode};
 use netsplit_run::model::Scenario;
 use netsplit_run::open::{open, open_to_judge};
-use netsplit_run::session::{Progress, Session};
-use netsplit_sim::{EventId, Span, Time};
+use netsplit_run::session::Session;
+use netsplit_sim::EventId;
 use std::ops::Range;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
@@ -144,30 +146,6 @@ pub fn first_flaw(session: &mut dyn Session, budget: u32, judge: Judge) -> (Opti
     (first.map(|(event, kind)| (event, kind.into())), undecided)
 }
 
-/// [`first_flaw`] as data.
-pub(crate) fn first_flaw_kind(
-    session: &mut dyn Session,
-    budget: u32,
-    judge: Judge,
-) -> (Option<(EventId, FlawKind)>, bool) {
-    let until = session.scenario().until;
-    match session.advance(until, budget) {
-        Progress::Violated if crate::flaws::doubt(session).is_some() => (None, true),
-        Progress::Violated => {
-            let first = session.violations().first();
-            (first.map(|violation| (violation.event, FlawKind::Invariant(violation.invariant))), false)
-        }
-        Progress::Full => (unfinished_kind(session, until), false),
-        Progress::Reached if judge == Judge::Everything => {
-            let (failures, unknown): (Vec<_>, Vec<_>) =
-                kinds(session, None).into_iter().partition(|(_, it)| it.is_refutation());
-            let undecided = failures.is_empty() && !unknown.is_empty();
-            (failures.into_iter().next(), undecided)
-        }
-        Progress::Reached | Progress::Paused => (None, false),
-    }
-}
-
 /// What sweeps of a protocol start from: its calm scenario, which follows its intro in the gallery.
 pub fn base(about: &About) -> Scenario {
     let own = gallery::entries().filter(|entry| entry.about.name == about.name);
@@ -212,15 +190,6 @@ pub fn link_to(scenario: Scenario) -> Result<String, Unplayable> {
         view: View::default(),
         branches: Branches::default(),
     }))
-}
-
-/// A find goes on for this long after its failure.
-const AFTER_FAILURE: Span = Span::millis(100);
-
-/// Ends a scenario soon after a moment, without what it plans for later.
-pub(crate) fn cut_short(scenario: &mut Scenario, end: Time) {
-    scenario.timeline.retain(|planned| planned.when.at <= end);
-    scenario.until = scenario.until.min(end + AFTER_FAILURE);
 }
 
 impl Sweep {

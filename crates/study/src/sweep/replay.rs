@@ -1,11 +1,12 @@
-//! Replays a run for the shrinker, and measures the work that a run takes.
+//! Replays a run for a search, and measures the work that a run takes.
 
+use super::Judge;
 use super::excess::is_out_of_order;
-use super::{Judge, first_flaw_kind};
-use crate::flaws::{Flaw, FlawKind};
-use netsplit_run::session::{Recorded, Session};
+use crate::flaws::{Flaw, FlawKind, kinds, unfinished_kind};
+use netsplit_run::Scenario;
+use netsplit_run::session::{Progress, Recorded, Session};
 use netsplit_sim::trace::FaultRow;
-use netsplit_sim::{InterventionKind, NodeId, Time, Trace};
+use netsplit_sim::{EventId, InterventionKind, NodeId, Span, Time, Trace};
 use std::collections::BTreeMap;
 
 /// So many steps of a script take about as long as a plain event.
@@ -90,4 +91,33 @@ pub(super) fn failure_of(session: &mut dyn Session, flaw: &Flaw, budget: u32) ->
     let (event, kind) = first_flaw_kind(session, budget, judge).0?;
     let at = session.trace().event(event)?.at;
     (Flaw::from(kind.clone()) == *flaw).then_some((at, kind))
+}
+
+/// [`first_flaw`](super::first_flaw) as data.
+pub fn first_flaw_kind(session: &mut dyn Session, budget: u32, judge: Judge) -> (Option<(EventId, FlawKind)>, bool) {
+    let until = session.scenario().until;
+    match session.advance(until, budget) {
+        Progress::Violated if crate::flaws::doubt(session).is_some() => (None, true),
+        Progress::Violated => {
+            let first = session.violations().first();
+            (first.map(|violation| (violation.event, FlawKind::Invariant(violation.invariant))), false)
+        }
+        Progress::Full => (unfinished_kind(session, until), false),
+        Progress::Reached if judge == Judge::Everything => {
+            let (failures, unknown): (Vec<_>, Vec<_>) =
+                kinds(session, None).into_iter().partition(|(_, it)| it.is_refutation());
+            let undecided = failures.is_empty() && !unknown.is_empty();
+            (failures.into_iter().next(), undecided)
+        }
+        Progress::Reached | Progress::Paused => (None, false),
+    }
+}
+
+/// A find goes on for this long after its failure.
+pub(super) const AFTER_FAILURE: Span = Span::millis(100);
+
+/// Ends a scenario soon after a moment, without what it plans for later.
+pub fn cut_short(scenario: &mut Scenario, end: Time) {
+    scenario.timeline.retain(|planned| planned.when.at <= end);
+    scenario.until = scenario.until.min(end + AFTER_FAILURE);
 }

@@ -84,7 +84,7 @@ impl Change {
 }
 
 /// What differs between two values at a path.
-pub(crate) fn changes(path: &[TreeStep], old: &Value, new: &Value) -> Vec<Change> {
+pub fn changes(path: &[TreeStep], old: &Value, new: &Value) -> Vec<Change> {
     if old == new {
         return Vec::new();
     }

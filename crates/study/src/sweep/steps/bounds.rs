@@ -16,7 +16,7 @@ use netsplit_sim::{Intervention, Timing};
 
 type Open<'a> = &'a dyn Fn(&Scenario) -> Option<Box<dyn Session>>;
 
-pub(crate) struct Bounds {
+pub struct Bounds {
     most_down: usize,
     may_break_fifo: bool,
     most_too_close: usize,

@@ -28,7 +28,7 @@ const PATIENCE: u64 = 3;
 const PROGRAM_START: u64 = 5_000;
 
 /// A run that has followed steps.
-pub(crate) struct Followed {
+pub struct Followed {
     /// The same run as an ordinary scenario.
     pub scenario: Scenario,
     /// The run as it was steered. It has further interventions, and may end sooner, so it is not the one to judge.
@@ -70,7 +70,7 @@ impl Followed {
 
 /// Steers a run along steps, for at most `most_events`. `open` starts the run of a scenario. The run gets the faults of the steps,
 /// and others only within `allowance`.
-pub(crate) fn follow(
+pub fn follow(
     steps: &Steps,
     open: &dyn Fn(&Scenario) -> Option<Box<dyn Session>>,
     allowance: Allowance,

@@ -14,9 +14,10 @@ mod matching;
 mod read;
 mod rename;
 
-pub(crate) use bounds::Bounds;
-pub(crate) use follow::{Followed, follow};
-pub(crate) use read::{has_random_faults, with_listed_requests};
+pub use bounds::Bounds;
+pub use follow::{Followed, follow};
+pub(crate) use read::has_random_faults;
+pub use read::with_listed_requests;
 
 use netsplit_run::fault_budget::FaultKind;
 use netsplit_run::{Scenario, Tree};
@@ -25,7 +26,7 @@ use std::rc::Rc;
 
 /// A run as steps.
 #[derive(Clone, Debug)]
-pub(crate) struct Steps {
+pub struct Steps {
     /// Its scenario, without the timeline.
     pub scenario: Scenario,
     pub list: Vec<Step>,
@@ -36,7 +37,7 @@ pub(crate) struct Steps {
 
 /// What happens to the messages that stand for no step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum ExtraMessages {
+pub enum ExtraMessages {
     Arrive,
     /// A node that is to time out misses those of a kind that was dropped or late before. A longer timeout needs that.
     RepeatFaults,
@@ -49,7 +50,7 @@ pub(crate) enum ExtraMessages {
 }
 
 #[derive(Clone, Debug)]
-pub(crate) struct Step {
+pub struct Step {
     pub action: Action,
     /// The time since the step before.
     pub gap: Span,
@@ -60,7 +61,7 @@ pub(crate) struct Step {
 }
 
 #[derive(Clone, Debug)]
-pub(crate) enum Action {
+pub enum Action {
     /// A message reaches its receiver, or a partition or crash stops it.
     Arrival(Message, Delivery),
     Timeout(Timeout),
@@ -73,7 +74,7 @@ pub(crate) enum Action {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Message {
+pub struct Message {
     /// Its number in the run that was read.
     pub id: MsgId,
     /// The event that has sent it there.
@@ -83,7 +84,7 @@ pub(crate) struct Message {
 
 /// Messages of one kind can stand for each other.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub(crate) struct MessageKind {
+pub struct MessageKind {
     pub from: NodeId,
     pub to: NodeId,
     pub tag: &'static str,
@@ -91,7 +92,7 @@ pub(crate) struct MessageKind {
 
 /// When a message may arrive.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Delivery {
+pub enum Delivery {
     /// Whenever the network brings it.
     Free,
     /// After the earlier steps of its receiver, and the earlier interventions. That may take a delay which the run did not have.
@@ -101,7 +102,7 @@ pub(crate) enum Delivery {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Timeout {
+pub struct Timeout {
     pub node: NodeId,
     pub name: &'static str,
     /// How long the node had waited for it.
@@ -113,7 +114,7 @@ pub(crate) struct Timeout {
 
 /// When a timer expires.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Expiry {
+pub enum Expiry {
     /// When it is due.
     Free,
     /// At its step at the latest. That may take an early timeout which the run did not have.

@@ -20,7 +20,7 @@ const MOST_REQUESTS: usize = 10_000;
 
 /// The scenario of a played run, with the requests of its workloads or its test on the timeline. There they become steps. Nothing
 /// if it has no such requests, or too many.
-pub(crate) fn with_listed_requests(session: &dyn Session) -> Option<Scenario> {
+pub fn with_listed_requests(session: &dyn Session) -> Option<Scenario> {
     let scenario = session.scenario();
     if scenario.workload.is_empty() {
         // A test that aims its requests has them on the timeline, and an empty schedule.

@@ -105,7 +105,7 @@ fn renamed(what: &Intervention<Tree>, rename: Renaming) -> Option<Intervention<T
 
 impl Steps {
     /// The same steps at other nodes, without those of removed nodes. The caller sets the numbers of nodes.
-    pub fn renamed(&self, rename: Renaming) -> Steps {
+    pub(crate) fn renamed(&self, rename: Renaming) -> Steps {
         let message = |it: &Message| {
             let kind = MessageKind { from: rename(it.kind.from)?, to: rename(it.kind.to)?, ..it.kind };
             Some(Message { kind, ..*it })

@@ -2,11 +2,11 @@
 //! message that a fault was to hit, or answering nobody.
 
 use super::outcome::{Outcome, served, tags_of};
-use crate::flaws::{ANSWERED, FlawKind};
-use crate::sweep::steps::{Action, Steps};
-use netsplit_run::internal::{Capabilities, NO_MISTAKES, held, request_name};
-use netsplit_run::{Scenario, Session, Tree, open_to_judge, script};
+use netsplit_scenario::internal::{Capabilities, NO_MISTAKES, held, request_name};
+use netsplit_scenario::{Scenario, Session, Tree, open_to_judge, script};
 use netsplit_sim::{Bilingual, Intervention, Span, told};
+use netsplit_study::internal::steps::{Action, Steps};
+use netsplit_study::internal::{ANSWERED, FlawKind};
 use std::collections::BTreeSet;
 
 /// A run without faults plays at most this many events.

@@ -1,12 +1,11 @@
 //! What a retest notes of its runs.
 
-use crate::flaws::{ANSWERED, FlawKind, doubt};
-use crate::performance::requests::tag;
 use netsplit_protocols::about::{REFUSALS, UNKNOWN, UNSUPPORTED};
-use netsplit_run::program::internal::{Unshown, unshown};
-use netsplit_run::{Recorded, Scenario, Session, program};
+use netsplit_scenario::program::internal::{Unshown, doubt, unshown};
+use netsplit_scenario::{Recorded, Scenario, Session, program};
 use netsplit_sim::Bilingual;
 use netsplit_sim::trace::What;
+use netsplit_study::internal::{ANSWERED, FlawKind, variant_name};
 use std::collections::BTreeSet;
 
 /// What the runs of a retest have shown.
@@ -33,10 +32,10 @@ impl Outcome {
     /// Notes all of a played run but its failure.
     pub fn note(&mut self, session: &dyn Session) {
         self.served.extend(served(session));
-        if !session.violations().is_empty() && self.doubt.is_none() {
-            self.doubt = doubt(session);
-        }
         if let Recorded::Run(run) = session.recorded() {
+            if !session.violations().is_empty() && self.doubt.is_none() {
+                self.doubt = doubt(run);
+            }
             let here = unshown(run);
             let all = self.unjudged.get_or_insert_with(|| here.clone());
             all.retain(|known| here.iter().any(|it| it.invariant == known.invariant));
@@ -75,10 +74,10 @@ pub(super) fn served(run: &dyn Session) -> BTreeSet<String> {
     let mut names = BTreeSet::new();
     for op in run.history() {
         if let Some((.., answer)) = &op.answer
-            && !REFUSALS.contains(&tag(answer))
-            && ![UNKNOWN, UNSUPPORTED].contains(&tag(answer))
+            && !REFUSALS.contains(&variant_name(answer))
+            && ![UNKNOWN, UNSUPPORTED].contains(&variant_name(answer))
         {
-            names.insert(tag(&op.op).to_owned());
+            names.insert(variant_name(&op.op).to_owned());
         }
     }
     names

@@ -13,13 +13,14 @@ mod search;
 
 pub use answer::{Answer, Difference, Retest, RetestError};
 
-use crate::find_remark::find_remark;
-use crate::flaws::FlawKind;
-use crate::sweep::steps::{Steps, with_listed_requests};
-use crate::sweep::{Judge, first_flaw_kind};
-use netsplit_run::internal::NO_MISTAKES;
-use netsplit_run::{Expectation, Scenario, Session, open_to_judge, program};
+use netsplit_scenario::internal::NO_MISTAKES;
+use netsplit_scenario::{Expectation, Scenario, Session, open_to_judge, program};
 use netsplit_sim::Time;
+use netsplit_study::internal::FlawKind;
+use netsplit_study::internal::find_remark;
+use netsplit_study::internal::first_flaw_kind;
+use netsplit_study::internal::steps::{Steps, with_listed_requests};
+use netsplit_study::sweep::Judge;
 use netsplit_text::{Bilingual, Localise, told};
 use search::Search;
 

@@ -1,6 +1,6 @@
 //! The result of a retest, and its sentences for the command and the page.
 
-use netsplit_run::{Scenario, Unplayable};
+use netsplit_scenario::{Scenario, Unplayable};
 use netsplit_sim::EventId;
 use netsplit_text::{Bilingual, Localise, told};
 

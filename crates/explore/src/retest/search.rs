@@ -6,15 +6,16 @@
 use super::answer::RetestError;
 use super::neighbours::{self, LONGER};
 use super::outcome::{Outcome, fails_at_end, is_same, served};
-use crate::flaws::FlawKind;
-use crate::sweep::steps::{Bounds, Followed, Steps, follow};
-use crate::sweep::{Draw, Judge, Replay, cut_short, first_flaw_kind, work};
 use netsplit_protocols::About;
-use netsplit_run::fault_budget::FaultKind;
-use netsplit_run::internal::{Capabilities, lab};
-use netsplit_run::tolerance::slowest;
-use netsplit_run::{Scenario, Session, open_to_judge, program};
+use netsplit_scenario::fault_budget::FaultKind;
+use netsplit_scenario::internal::{Capabilities, lab};
+use netsplit_scenario::tolerance::slowest;
+use netsplit_scenario::{Scenario, Session, open_to_judge, program};
 use netsplit_sim::{Span, Time};
+use netsplit_study::internal::FlawKind;
+use netsplit_study::internal::steps::{Bounds, Followed, Steps, follow};
+use netsplit_study::internal::{cut_short, first_flaw_kind};
+use netsplit_study::sweep::{Draw, Judge, Replay, work};
 use std::collections::BTreeSet;
 
 /// The search ends after this many runs.

@@ -1,9 +1,9 @@
 //! Draws steps near those of a find.
 
-use crate::sweep::Draw;
-use crate::sweep::steps::{Action, Delivery, ExtraMessages, Step, Steps};
-use netsplit_run::fault_budget::FaultKind;
+use netsplit_scenario::fault_budget::FaultKind;
 use netsplit_sim::{Intervention, NodeId, Span, Target};
+use netsplit_study::internal::steps::{Action, Delivery, ExtraMessages, Step, Steps};
+use netsplit_study::sweep::Draw;
 
 /// Some runs wait this many times as long for a timeout. A far longer timer is a common attempt at a fix.
 pub(super) const LONGER: u64 = 30;

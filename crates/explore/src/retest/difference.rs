@@ -7,16 +7,15 @@
 
 use super::answer::Difference;
 use super::search::open;
-use crate::sweep::steps::{Action, Followed, Step, Steps, follow};
-use crate::why::changes::changes;
-use crate::why::value::{self, Printer};
 use netsplit_protocols::any::{AnyWorld, Seen};
-use netsplit_run::internal::{Capabilities, NO_MISTAKES};
-use netsplit_run::program::internal::label;
-use netsplit_run::state::{TreeStep, tree};
-use netsplit_run::{Recorded, Session, open_to_judge, program, script};
+use netsplit_scenario::internal::{Capabilities, NO_MISTAKES};
+use netsplit_scenario::program::internal::label;
+use netsplit_scenario::state::{TreeStep, tree};
+use netsplit_scenario::{Recorded, Session, open_to_judge, program, script};
 use netsplit_sim::trace::What;
 use netsplit_sim::{Bilingual, EventId, MsgId, NodeId, Shape, told};
+use netsplit_study::internal::steps::{Action, Followed, Step, Steps, follow};
+use netsplit_study::internal::{Printer, changes, part_at};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::ControlFlow;
@@ -273,8 +272,7 @@ impl Pair<'_> {
             .into_iter()
             .find(|it| matches!(it.path.first(), Some(TreeStep::Key(name)) if is_shared(name)))?;
         let place = change.place();
-        let [old, new] =
-            [old, new].map(|whole| Printer::new(self.old.run.names()).value(value::at(whole, &change.path)));
+        let [old, new] = [old, new].map(|whole| Printer::new(self.old.run.names()).value(part_at(whole, &change.path)));
         Some(if old == new {
             told!("another value of {place}", "{place} 的值不同")
         } else {
