@@ -104,6 +104,8 @@ fn tell_scope(scope: &Scope, out: &mut impl Write) -> std::io::Result<()> {
     tell(&scope.checked, "Checked:", alone)?;
     tell(&scope.unchecked, "Not checked:", " `netsplit hunt` checks every invariant.")?;
     tell(&scope.models, "Not checked: whether what clients see is", "")?;
+    let unsought: Vec<_> = scope.unsought.iter().map(String::as_str).collect();
+    tell(&unsought, "Not looked for: sometimes", " `netsplit hunt` looks for every `sometimes`.")?;
     let in_words = |name: &&'static str| faults::plural_of(name).map_or(*name, |it| it.en);
     let untolerated: Vec<_> = scope.untolerated.iter().map(in_words).collect();
     tell(&untolerated, "Tried beyond what the scenario tolerates:", " A find may depend on that.")
@@ -122,6 +124,7 @@ fn in_json(explored: &Explored, scope: &Scope, link: Option<&str>) -> serde_json
         "invariants": invariants,
         "invariants-left-out": scope.unchecked,
         "consistency-left-out": scope.models,
+        "sometimes-left-out": scope.unsought,
         "promise-checked": scope.checks_a_promise(),
         "not-tolerated": scope.untolerated,
         "requests": bounds.requests,

@@ -47,7 +47,7 @@ pub fn hunt(how: &HuntArgs, out: &mut impl Write) -> Result<ExitStatus, CommandE
         base = with_checks(base, checks);
     }
     if !how.checks.additions().is_empty() {
-        let why = "--invariant and --request are for the runs of `netsplit test`. In any other, search with --find";
+        let why = "--invariant, --eventually, --sometimes and --request are for the runs of `netsplit test`. In any other, search with --find";
         program::test_of(&base).ok_or_else(|| InputError::Unknown(why.to_owned()))?;
         how.checks.additions().add_to(&mut base);
     }

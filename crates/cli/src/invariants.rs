@@ -1,4 +1,4 @@
-//! Refuses an invariant of the user's that names a field which no node shows.
+//! Refuses a condition of the user's that names a field which no node shows.
 
 use crate::input::{Input, InputError};
 use netsplit_scenario::internal::Additions;
@@ -20,7 +20,7 @@ pub fn require_fields(session: &dyn Session) -> Result<(), InputError> {
 /// Plays a test until its nodes have shown the fields, so that a search does not spend all its time on a misspelt name.
 pub fn require_fields_in(scenario: &Scenario) -> Result<(), InputError> {
     const EVENTS_AT_ONCE: u32 = 100;
-    if Additions::of(scenario).invariants.is_empty() {
+    if !Additions::of(scenario).has_conditions() {
         return Ok(());
     }
     let mut session = Input::from(scenario.clone()).start()?;

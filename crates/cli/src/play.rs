@@ -8,6 +8,7 @@ use netsplit_scenario::branches::Branches;
 use netsplit_scenario::check::check;
 use netsplit_scenario::internal::NO_MISTAKES;
 use netsplit_scenario::{Cursor, Link, Progress, Scenario, Session, View, file, link as codec, script};
+use netsplit_scenario::internal::sometimes::{self, Sometimes};
 use netsplit_sim::{EventId, Time};
 use netsplit_study::flaws::{Flaw, unfinished};
 use netsplit_study::internal::{Bodies, Conclusion, is_taken_over, tell_run};
@@ -78,6 +79,9 @@ pub fn run(how: &RunArgs, out: &mut impl Write) -> Result<ExitStatus, CommandErr
     if how.json {
         comparison.iter().for_each(|said| remark(said));
         in_json(&summary, out)?;
+        for (name, event) in sightings(&*session) {
+            writeln!(out, "{}", json!({ "sometimes": name, "seen": event.is_some(), "event": event }))?;
+        }
         let performance = report::json(&measure(&*session), session.names());
         writeln!(out, "{}", conclusion.added_to(json!({ "performance": performance })))?;
     } else {
@@ -87,11 +91,26 @@ pub fn run(how: &RunArgs, out: &mut impl Write) -> Result<ExitStatus, CommandErr
             }
         }
         out.write_all(summary.text().as_bytes())?;
+        for (name, event) in sightings(&*session) {
+            let said = event.map_or("not seen in this run".to_owned(), |event| format!("seen at {event}"));
+            writeln!(out, "sometimes {name}: {said}")?;
+        }
         measures(&measure(&*session), session.names(), OutputForm::Table, out)?;
         let text = comparison.map_or_else(|| conclusion.to_string(), |said| format!("{}: {said}", conclusion.word()));
         writeln!(out, "{}", terminal::verdict(conclusion.holds(), &text))?;
     }
     Ok(ExitStatus::of(&conclusion))
+}
+
+/// The name of each `sometimes`, and the first event after which it was true. One run need not reach them, so they leave its verdict alone.
+fn sightings(session: &dyn Session) -> Vec<(String, Option<EventId>)> {
+    let seen = sometimes::seen(session);
+    let mut all = Vec::new();
+    for Sometimes { name, .. } in sometimes::declared(session.scenario()) {
+        let event = seen.iter().find(|(known, _)| *known == name).map(|(_, event)| *event);
+        all.push((name, event));
+    }
+    all
 }
 
 /// Replaces the evidence of a script's mistake by that of [`Input::mistake_in_file`].

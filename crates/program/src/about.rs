@@ -1,7 +1,7 @@
 //! The description of the protocol. Requests and invariants depend on the workload.
 
 use crate::config::Config;
-use crate::own_invariant;
+use crate::own_invariant::{OwnInvariant, When};
 use crate::own_request::RequestForm;
 use crate::reasons::impossible;
 use crate::request::forms;
@@ -108,11 +108,12 @@ lines! {
 
 /// The description for a test that has these further invariants of ours, and the user's invariants and requests. Each is kept.
 pub(crate) fn of(test: &Test, checked: &[&Invariant], config: &Config) -> Result<&'static About, Impossible> {
-    type Key = (Option<Workload>, Vec<&'static str>, [Vec<String>; 2]);
+    type Key = (Option<Workload>, Vec<&'static str>, [Vec<String>; 4]);
     static KNOWN: Mutex<BTreeMap<Key, &'static About>> = Mutex::new(BTreeMap::new());
     let mut known = KNOWN.lock().unwrap_or_else(PoisonError::into_inner);
     let names: Vec<_> = test.properties().into_iter().chain(checked.iter().map(|it| it.name)).collect();
-    let key = (test.chosen_workload(), names, [config.invariants.clone(), config.requests.clone()]);
+    let own = [&config.invariants, &config.eventually, &config.sometimes, &config.requests].map(Vec::clone);
+    let key = (test.chosen_workload(), names, own);
     if let Some(about) = known.get(&key) {
         return Ok(about);
     }
@@ -123,26 +124,29 @@ pub(crate) fn of(test: &Test, checked: &[&Invariant], config: &Config) -> Result
     }
     invariants.extend(checked.iter().map(|it| Invariant { ..**it }).chain([BOUNDED]));
     let taken = [&key.1[..], &[RUNNING.name, BOUNDED.name]].concat();
-    invariants.extend(own_invariants(&config.invariants, taken).map_err(|why| impossible("invariants", why))?);
+    invariants.extend(own_invariants(config, taken)?);
     let ops = requests(test, &config.requests).map_err(|why| impossible("requests", why))?;
     let about = Box::leak(Box::new(About { invariants: invariants.leak(), ops: ops.leak(), ..ABOUT }));
     known.insert(key, about);
     Ok(about)
 }
 
-/// The statement of each is its condition.
-fn own_invariants<'a>(entries: &'a [String], mut taken: Vec<&'a str>) -> Result<Vec<Invariant>, Bilingual> {
+/// The statement of each is its condition. No run can violate a `sometimes`, so those are left out.
+fn own_invariants(config: &Config, mut taken: Vec<&str>) -> Result<Vec<Invariant>, Impossible> {
     let mut all = Vec::new();
-    for entry in entries {
-        let (name, text) = own_invariant::split(entry)?;
-        // The settings do not have the number of nodes.
-        own_invariant::condition(name, text, MOST_NODES)?;
+    // The settings do not have the number of nodes.
+    for OwnInvariant { when, name, text, .. } in OwnInvariant::all(config, MOST_NODES)? {
         if taken.contains(&name) {
-            return Err(told!("the test has an invariant {name} already", "该测试已经有不变式 {name}"));
+            let why = told!("the test has an invariant {name} already", "该测试已经有不变式 {name}");
+            return Err(impossible(when.setting(), why));
         }
         taken.push(name);
-        let text: &str = text.to_owned().leak();
-        all.push(Invariant { name: name.to_owned().leak(), statement: words(text, text), source: ABOUT.source });
+        let statement = match when {
+            When::Always => words(text, text),
+            When::Eventually => words(format!("In the end: {text}").leak(), format!("最终：{text}").leak()),
+            When::Sometimes => continue,
+        };
+        all.push(Invariant { name, statement, source: ABOUT.source });
     }
     Ok(all)
 }

@@ -68,6 +68,10 @@ pub struct Config {
     serves_within: Option<Span>,
     /// Each entry is `NAME=CONDITION`.
     pub(crate) invariants: Vec<String>,
+    /// The same, for what must be true when the recovery is over.
+    pub(crate) eventually: Vec<String>,
+    /// The same, for what a search must reach.
+    pub(crate) sometimes: Vec<String>,
     /// Each entry is like `transfer(to: node)`.
     pub(crate) requests: Vec<String>,
     /// The most instructions of all nodes together.
@@ -123,6 +127,8 @@ impl Config {
             elects_within: None,
             serves_within: None,
             invariants: Vec::new(),
+            eventually: Vec::new(),
+            sometimes: Vec::new(),
             requests: Vec::new(),
             instruction_budget: None,
             source: None,
@@ -197,6 +203,13 @@ impl Config {
                 "serves-within",
                 words("serves-within needs a workload", "serves-within 需要工作负载"),
             ));
+        }
+        if !self.eventually.is_empty() && matches!(self.workload, Some(Workload::Echo | Workload::UniqueIds)) {
+            let words = words(
+                "a test of echo or unique-ids has no recovery, at whose end `eventually` is judged. Use the workload none",
+                "echo 和 unique-ids 的测试没有恢复期，而 `eventually` 在恢复期结束时判定。请使用工作负载 none",
+            );
+            return Err(Impossible::new("eventually", words));
         }
         Ok(test)
     }

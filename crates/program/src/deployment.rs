@@ -19,6 +19,7 @@ pub(crate) struct Deployment {
     pub test: Test,
     pub services: Vec<ServiceKind>,
     pub checks: Checks,
+    /// The conditions of the user's own.
     pub invariants: Vec<OwnInvariant>,
     /// The most instructions of all nodes together.
     pub instruction_budget: Option<u64>,
@@ -93,6 +94,11 @@ impl Deployment {
             Some(service) => Address::Service(self.services[service as usize]),
             None => number.checked_sub(*nodes).map_or(Address::Node(number), Address::Client),
         }
+    }
+
+    /// When the recovery is over.
+    pub fn recovered_by(&self) -> Time {
+        Time::ZERO + Span::micros(self.test.time_limit.saturating_add(self.test.recovery))
     }
 
     /// From then on, no request is scheduled. The test ends as soon as no client waits.

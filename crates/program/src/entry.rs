@@ -9,7 +9,6 @@ use crate::judge::Judge;
 use crate::own_invariant::OwnInvariant;
 use crate::processes::{client::Client, node::Node, service::Service};
 use crate::protocol::Program;
-use crate::reasons::impossible;
 use netsplit_common::any::AnyProtocol;
 use netsplit_common::impossible::within;
 use netsplit_common::{About, Bugs, Cast, Entry, Impossible, Words, words};
@@ -54,11 +53,8 @@ impl Entry for Program {
             within(part.name, count(number), 0..=1)?;
             services.extend(ServiceKind::named(part.name).filter(|_| count(number) == 1));
         }
-        let described = Self::about(config)?.invariants;
-        let mut invariants = Vec::new();
-        for own in &described[described.len() - config.invariants.len()..] {
-            invariants.push(OwnInvariant::of(own, test.nodes).map_err(|why| impossible("invariants", why))?);
-        }
+        Self::about(config)?;
+        let invariants = OwnInvariant::all(config, test.nodes)?;
         let module = config.digest.and_then(module).ok_or_else(|| {
             let digest = config.digest.map(|digest| format!(" (SHA-256 {:.12}…)", digest.to_string()));
             Impossible::new("program", MISSING).with("digest", digest.unwrap_or_default()).with("name", &config.program)

@@ -6,7 +6,7 @@
 
 use crate::about::KEEPS_RUNNING;
 use crate::activity::Activity;
-use crate::checks::{Unshown, Watches};
+use crate::checks::{self, Unshown, Watches};
 use crate::crash::{Loss, loss_at};
 use crate::deployment::Deployment;
 use crate::execution::javascript::lacking::{Lacking, lacking_clause};
@@ -14,6 +14,7 @@ use crate::flood::FloodWatch;
 use crate::launch::FIRST_REVISION;
 use crate::list::List;
 use crate::not_given::NotGiven;
+use crate::own_invariant::When;
 use crate::panic::Panic;
 use crate::protocol::{Program, View};
 use crate::reasons;
@@ -104,6 +105,7 @@ pub(crate) struct Judge {
     disturbed: Time,
     /// The time of the latest fault or repair; of the end, if a fault lasts until then.
     last_fault: Option<Time>,
+    is_recovery_over: bool,
     stopped: Rc<Vec<Stopped>>,
     /// Once the test is over: its results, and the history that they are about.
     result: Option<Rc<(Report, Statistics, Vec<Record>)>>,
@@ -128,6 +130,7 @@ pub fn summary(recording: &dyn AnyRecording) -> Option<Summary> {
         None => judge.results(deployment, &history(recording)),
     };
     report.findings.extend(judge.watches.findings(deployment));
+    report.remarks.extend(judge.watches.own.remarks(deployment));
     if !deployment.is_lab {
         report.remarks.extend(judge.not_given.remarks());
     }
@@ -215,6 +218,18 @@ pub fn unshown(recording: &dyn AnyRecording) -> Vec<Unshown> {
     watches.own.unshown(deployment)
 }
 
+/// Each `sometimes` that was true in a recording, with the first such event.
+pub fn seen(recording: &dyn AnyRecording) -> Vec<(&'static str, EventId)> {
+    let Some(Judge { deployment: Some(deployment), watches, .. }) = judge_of(recording) else { return Vec::new() };
+    watches.own.seen(deployment)
+}
+
+/// Whether an invariant of a recording demands that something happens in time.
+pub fn is_liveness(recording: &dyn AnyRecording, invariant: &str) -> bool {
+    let deployment = judge_of(recording).and_then(|judge| judge.deployment.as_ref());
+    deployment.is_some_and(|deployment| checks::is_liveness(deployment, invariant))
+}
+
 /// The fields that one of the user's invariants reads. None for any other invariant.
 pub fn invariant_fields<'a>(recording: &'a dyn AnyRecording, name: &str) -> Vec<&'a str> {
     let invariant =
@@ -241,9 +256,11 @@ impl Monitor<Program> for Judge {
             self.losses.push((scene.event, loss.clone()));
         }
         if let Some(deployment) = self.deployment.clone().filter(|_| self.result.is_none()) {
+            let disturbed_before = self.disturbed;
             self.watch(&deployment, scene);
             self.note_flood(&deployment, scene);
             if self.stopped.is_empty() {
+                self.note_end_of_recovery(&deployment, scene, disturbed_before);
                 self.unreported.extend(self.watches.after(&deployment, scene, &self.activity));
             }
             let answers = self.answers;
@@ -363,6 +380,19 @@ impl Judge {
         }
     }
 
+    /// Has the user's `eventually` judged, if this is the first event after the recovery.
+    fn note_end_of_recovery(&mut self, deployment: &Deployment, scene: &Scene<Program>, disturbed_before: Time) {
+        if self.is_recovery_over || scene.world.now() < deployment.recovered_by() {
+            return;
+        }
+        self.is_recovery_over = true;
+        // The final reads of a store are ordinary requests, and this may be the first of them.
+        let is_request = scene.history.invoked_in(scene.event).is_some();
+        let disturbed = if is_request { disturbed_before } else { self.disturbed };
+        let was_calm = has_recovered(deployment, scene.world, disturbed);
+        self.unreported.extend(self.watches.after_recovery(deployment, scene, was_calm));
+    }
+
     fn count_own_requests(&mut self, Scene { history, event, .. }: &Scene<Program>) {
         self.own_requests += u32::from(history.invoked_in(*event).is_some_and(|it| it.op.op().is_none()));
         for request in history.answered_in(*event) {
@@ -418,9 +448,7 @@ impl Judge {
     fn conclude(&mut self, deployment: &Deployment, scene: &Scene<Program>) {
         let mut records = self.records();
         let world = scene.world;
-        let has_recovered = self.disturbed <= Time::ZERO + Span::micros(deployment.test.time_limit)
-            && is_whole(world)
-            && !world.in_flight().any(|(_, mail)| is_late(deployment, world.now().since(mail.sent)));
+        let has_recovered = has_recovered(deployment, world, self.disturbed);
         if !is_whole(world) {
             self.last_fault = Some(world.now());
         }
@@ -459,7 +487,8 @@ impl Judge {
                 "自定义请求：{sent} 个（{own_errors} 个得到错误响应）"
             ));
         }
-        if test.without_workload && invariants.is_empty() && !checks.has_leaders() {
+        let has_invariants = invariants.iter().any(|it| it.when != When::Sometimes);
+        if test.without_workload && !has_invariants && !checks.has_leaders() {
             report.remarks.push(told!(
                 "the test has no workload and no invariant, so it only checks that the nodes keep running",
                 "该测试没有工作负载，也没有不变式，因此只检查节点是否持续运行"
@@ -498,6 +527,13 @@ fn telling(stderr: &[String]) -> &[String] {
 /// Whether a message that takes so long could explain why nodes have not converged.
 fn is_late(deployment: &Deployment, took: Span) -> bool {
     took > Span::micros(deployment.test.recovery / 2).max(Span::secs(1))
+}
+
+/// Whether the nodes have been left in peace since the time limit. `disturbed` is the time of the latest disturbance.
+fn has_recovered(deployment: &Deployment, world: &World<Program>, disturbed: Time) -> bool {
+    disturbed <= Time::ZERO + Span::micros(deployment.test.time_limit)
+        && is_whole(world)
+        && !world.in_flight().any(|(_, mail)| is_late(deployment, world.now().since(mail.sent)))
 }
 
 fn is_over(deployment: &Deployment, world: &World<Program>) -> bool {

@@ -61,7 +61,7 @@ pub mod internal {
     pub use crate::about::line_prints;
     pub use crate::activity::Activity;
     pub use crate::checks::Unshown;
-    pub use crate::checks::{checked_fields, is_liveness};
+    pub use crate::checks::checked_fields;
     pub use crate::config::millionths;
     pub use crate::crash::{Effect, Loss};
     pub use crate::deployment::{Checks, Rules};
@@ -71,9 +71,10 @@ pub mod internal {
     };
     pub use crate::inspect::{has_power_cuts, is_waiting, latest_effects, replica, shows_log, variables};
     pub use crate::judge::{activity, blamed_index, doubt, lacking_names, lacks_service, loss_in, unserved};
-    pub use crate::judge::{invariant_fields, unshown};
+    pub use crate::judge::{invariant_fields, is_liveness, seen, unshown};
     pub use crate::launch::{FIRST_REVISION, REVISION};
     pub use crate::letter::label;
+    pub use crate::own_invariant::split as name_and_condition;
     pub use crate::own_request::{RequestForm, as_own};
     pub use crate::panic::Panic;
     pub use crate::protocol::{BEGIN_TIMER, WAKE_TIMER};

@@ -1,29 +1,87 @@
-//! Reads the invariants that users write themselves: `NAME=CONDITION`.
+//! Reads the conditions that users write themselves, each as `NAME=CONDITION`: invariants, `eventually` and `sometimes`.
 
-use netsplit_common::Invariant;
+use crate::config::Config;
+use crate::reasons::impossible;
+use netsplit_common::Impossible;
 use netsplit_query::Slip;
 use netsplit_query::internal as query;
 use netsplit_query::words::quoted;
 use netsplit_sim::{Bilingual, Localise, told};
+use std::collections::BTreeSet;
+use std::sync::{Mutex, PoisonError};
 
 const LONGEST_NAME: usize = 60;
 
-/// An invariant of the user's, about what nodes show.
+/// When a condition must be true.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum When {
+    /// After every event.
+    Always,
+    /// When the recovery is over.
+    Eventually,
+    /// After some event, in some run of a search.
+    Sometimes,
+}
+
+impl When {
+    /// The setting that lists such conditions.
+    pub fn setting(self) -> &'static str {
+        match self {
+            When::Always => "invariants",
+            When::Eventually => "eventually",
+            When::Sometimes => "sometimes",
+        }
+    }
+}
+
+/// A condition of the user's, about what nodes show.
 pub(crate) struct OwnInvariant {
+    pub when: When,
     pub name: &'static str,
     pub text: &'static str,
     pub condition: query::Invariant,
 }
 
 impl OwnInvariant {
-    /// The invariant whose statement is its condition, for so many nodes.
-    pub fn of(Invariant { name, statement, .. }: &Invariant, nodes: u32) -> Result<OwnInvariant, Bilingual> {
-        Ok(OwnInvariant { name, text: statement.en, condition: condition(name, statement.en, nodes)? })
+    /// Those of a test with so many nodes.
+    pub fn all(config: &Config, nodes: u32) -> Result<Vec<OwnInvariant>, Impossible> {
+        let mut all = Vec::new();
+        for (when, entries) in [
+            (When::Always, &config.invariants),
+            (When::Eventually, &config.eventually),
+            (When::Sometimes, &config.sometimes),
+        ] {
+            for entry in entries {
+                all.push(OwnInvariant::read(when, entry, nodes).map_err(|why| impossible(when.setting(), why))?);
+            }
+        }
+        Ok(all)
+    }
+
+    fn read(when: When, entry: &str, nodes: u32) -> Result<OwnInvariant, Bilingual> {
+        let (name, text) = split(entry)?;
+        let condition = condition(name, text, nodes)?;
+        Ok(OwnInvariant { when, name: lasting(name), text: lasting(text), condition })
     }
 }
 
+/// Descriptions and violations need texts that are kept for good. Every run reads them again, so each is kept only once.
+fn lasting(text: &str) -> &'static str {
+    static KEPT: Mutex<BTreeSet<&'static str>> = Mutex::new(BTreeSet::new());
+    let mut kept = KEPT.lock().unwrap_or_else(PoisonError::into_inner);
+    if let Some(known) = kept.get(text) {
+        return known;
+    }
+    let text: &str = text.to_owned().leak();
+    kept.insert(text);
+    text
+}
+
 /// The name and the condition of an entry.
-pub(crate) fn split(entry: &str) -> Result<(&str, &str), Bilingual> {
+///
+/// # Errors
+/// It has no name.
+pub fn split(entry: &str) -> Result<(&str, &str), Bilingual> {
     match entry.split_once('=') {
         Some((name, text)) if is_name(name.trim()) && !text.starts_with('=') => Ok((name.trim(), text.trim())),
         _ => Err(told!(
@@ -34,7 +92,7 @@ pub(crate) fn split(entry: &str) -> Result<(&str, &str), Bilingual> {
     }
 }
 
-pub(crate) fn condition(name: &str, text: &str, nodes: u32) -> Result<query::Invariant, Bilingual> {
+fn condition(name: &str, text: &str, nodes: u32) -> Result<query::Invariant, Bilingual> {
     query::Invariant::read(text, (0..nodes).map(|node| format!("n{node}")).collect()).map_err(|mistake| {
         let mistake = match mistake.slip {
             // Repeating the quantifier would say something else.

@@ -434,9 +434,8 @@ impl Checker<'_> {
                     value.as_array().is_some_and(|all| all.iter().all(is_node)),
                     words("{field} must be a list of nodes", "{field} 必须是节点列表"),
                 ),
-                FieldKind::Number | FieldKind::Text => {
-                    (value.is_i64(), words("{field} must be a whole number", "{field} 必须是整数"))
-                }
+                FieldKind::Number => (value.is_i64(), words("{field} must be a whole number", "{field} 必须是整数")),
+                FieldKind::Text => (!value.is_null(), words("{field} is missing", "缺少 {field}")),
             };
             ensure(fits, || {
                 Problem::Impossible(Impossible::new(form.name, wanted).with("field", format!("`{}`", field.name)))

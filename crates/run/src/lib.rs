@@ -45,16 +45,17 @@ use netsplit_check::verdict::Budget;
 /// For Netsplit's own crates. It can change in any release.
 #[doc(hidden)]
 pub mod internal {
+    pub mod arguments;
     pub mod by_hand;
     mod capabilities;
     pub mod drawing;
     pub mod exam;
     pub mod lab;
-    pub mod node_arguments;
     pub mod notes;
     pub mod offers;
     pub mod puzzle;
     pub mod rival;
+    pub mod sometimes;
     pub mod start_table;
     pub mod timers;
 
@@ -67,6 +68,12 @@ pub mod internal {
     pub use netsplit_protocols::script::internal::{
         NO_MISTAKES, RunMistake, has_exceeded_event_limit, is_recovering, mistake,
     };
+
+    /// Whether a scenario's script or exam says `promise causal_convergence`.
+    pub fn script_promises_causal_convergence(scenario: &crate::Scenario) -> bool {
+        let mut designs = crate::script::design(scenario).into_iter().chain(exam::design(scenario));
+        designs.any(|design| netsplit_protocols::script::internal::promises_causal_convergence(&design))
+    }
 
     /// The name of a request.
     pub fn request_name(op: &crate::Tree) -> &str {

@@ -5,7 +5,7 @@ mod awaited;
 use crate::check::{MOST_PLANNED, Unplayable, check_interventions};
 use crate::expectation::{self, Known};
 use crate::internal::Capabilities;
-use crate::internal::node_arguments::NodeArguments;
+use crate::internal::arguments::Arguments;
 use crate::internal::start_table::has_start;
 use crate::model::{Expectation, Scenario, Workload};
 use crate::problem::Problem;
@@ -220,7 +220,7 @@ fn play(
     cast: &Cast,
     hashing: bool,
 ) -> Result<Begun, Unplayable> {
-    let arguments = NodeArguments::of(about, scenario);
+    let arguments = Arguments::of(about, scenario);
     let plan = Plan { scenario, names, arguments: &arguments };
     let outset = Outset {
         seed: Seed(scenario.seed),
@@ -271,7 +271,7 @@ fn refused(
 struct Plan<'a> {
     scenario: &'a Scenario,
     names: &'a [String],
-    arguments: &'a NodeArguments,
+    arguments: &'a Arguments,
 }
 
 impl<'a> Plan<'a> {

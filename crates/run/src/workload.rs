@@ -1,7 +1,7 @@
 //! Generates client operations from a scenario's workload, one at a time.
 
 use crate::check::{first_turns, turns};
-use crate::internal::node_arguments::{NodeArguments, SOME_NODES};
+use crate::internal::arguments::{Arguments, SOME_NODES};
 use crate::model::Workload;
 use crate::tree::Tree;
 use netsplit_protocols::any::write_back::ONE_LESS;
@@ -42,7 +42,7 @@ pub(crate) struct Turns<'a> {
     pub number: usize,
     pub seed: Seed,
     pub names: &'a [String],
-    pub arguments: &'a NodeArguments,
+    pub arguments: &'a Arguments,
 }
 
 impl<'a> Turns<'a> {
@@ -77,7 +77,7 @@ impl<'a> Turns<'a> {
             last.insert(key, turn);
         }
         let mut form = form.clone();
-        self.arguments.fill_in(&mut form, &mut Dice::new(Seed(self.draw(2, turn))));
+        self.arguments.fill_in(&mut form, "{last}", &mut Dice::new(Seed(self.draw(2, turn))));
         let op = Filling { turn, last: before, key, node: &node }.fill_in(&form, 0);
         let at = workload.from + Span(workload.every.0.saturating_mul(turn));
         Planned { when: Moment { at, after: 0 }, what: Intervention::Invoke(workload.at.clone(), op) }

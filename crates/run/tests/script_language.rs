@@ -105,7 +105,8 @@ fn a_scenario_changes_settings_and_switches_bugs() {
 
 #[test]
 fn every_contextual_word_is_still_a_name() {
-    let words = "answers assert breaks bug default durable eventually hash kind no of print ring setting within";
+    let words =
+        "answers assert breaks bug default durable eventually hash kind no of print ring setting sometimes within";
     for word in words.split(' ') {
         let variable = format!(
             "memory {word} = 1\nmemory y = {word}\npromise linearizable\non start {{\n{word} += 1\ny = {word} }}"

@@ -2,8 +2,8 @@
 //! the conditions whose outcomes a run records.
 
 use crate::exam::ExamRequest;
-use crate::parameter::NodeParameter;
-use crate::program::{Handler, Message, Program, Shown};
+use crate::parameter::{NodeParameter, ParameterValues};
+use crate::program::{Expr, Handler, Message, Program, Shown};
 use crate::value::Value;
 use netsplit_common::picture::PictureKind;
 use netsplit_sim::{Span, Trace};
@@ -13,6 +13,8 @@ use std::sync::Arc;
 
 /// The kind and the role of a node whose script names none.
 pub const NODE: &str = "node";
+/// The name that the checker has for this model.
+pub(crate) const CAUSAL_CONVERGENCE: &str = "causal-convergence";
 /// The deadline of answers and of `eventually`, unless the script names another.
 pub(crate) const PATIENCE: Span = Span::secs(1);
 
@@ -33,6 +35,10 @@ pub struct Design {
     pub(crate) bugs: Vec<Bug>,
     /// The invariants that were declared with `eventually`, and their deadlines.
     pub(crate) eventually: Vec<(&'static str, Span)>,
+    /// What a search must reach.
+    pub(crate) sometimes: Vec<Sometimes>,
+    /// Whether it promises causal convergence. That neither implies nor excludes the model of [`Program::promise`].
+    pub(crate) promises_causal_convergence: bool,
     /// The variable that holds a node's position on a ring, and the number of positions.
     pub(crate) ring: Option<(&'static str, i64)>,
     /// Its own picture, with the steps that draw it.
@@ -41,6 +47,8 @@ pub struct Design {
     pub(crate) node_parameters: Vec<NodeParameter>,
     /// The parameters with a declared type, each after the name of its request.
     pub(crate) typed_parameters: Vec<(&'static str, &'static str)>,
+    /// The parameters of requests for which it lists the values.
+    pub(crate) parameter_values: Vec<ParameterValues>,
     /// The requests that it declares, as an exam.
     pub(crate) exam_requests: Vec<ExamRequest>,
     /// The roles that it asks for, as an exam. A solution may compute them, and then does not list them itself.
@@ -97,6 +105,18 @@ pub(crate) struct Bug {
     pub breaks: &'static str,
     /// The rows that ask for it, from 0.
     pub rows: Vec<u32>,
+}
+
+/// `sometimes NAME { CONDITION }`. It has no lines, so those of the nodes keep their numbers.
+#[derive(Debug)]
+pub(crate) struct Sometimes {
+    pub name: &'static str,
+    pub condition: Expr,
+    /// What stands between its braces.
+    pub text: String,
+    /// The number of places that its quantifiers take.
+    pub places: u16,
+    pub reads_ghosts: bool,
 }
 
 /// A condition without `and`, `or` and `not`.

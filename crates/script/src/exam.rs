@@ -17,7 +17,7 @@ pub struct ExamRequest {
     pub values: Vec<Domain>,
 }
 
-/// The values that a grader gives to a parameter.
+/// The values that a grader or a search gives to a parameter.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Domain {
     /// A number from the first to the second, both included.

@@ -129,6 +129,12 @@ impl<'a> Machine<'a> {
         }
     }
 
+    /// Whether a condition is true that stands outside all handlers, and whose quantifiers take so many places.
+    pub(crate) fn test(&mut self, condition: &Expr, places: u16) -> Run<bool> {
+        self.places.resize(self.base + usize::from(places), Value::None);
+        self.holds(condition)
+    }
+
     /// The variables on the disk.
     pub(crate) fn disk(&self) -> &[Value] {
         self.state.disk

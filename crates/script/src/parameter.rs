@@ -1,7 +1,8 @@
-//! The parameters of requests that take nodes. A request carries their names, as scenarios and links do, and its handler
-//! gets the nodes.
+//! The parameters of requests that take nodes, or values from a range or a list. A request carries the names of nodes, as
+//! scenarios and links do, and its handler gets the nodes.
 
 use crate::design::Design;
+use crate::exam::Domain;
 use crate::node::{Deployment, Request, list_of};
 use crate::value::Value;
 use netsplit_sim::NodeId;
@@ -45,6 +46,22 @@ pub struct NodeParameter {
 /// The parameters of a script's requests that its handlers get as nodes.
 pub fn node_parameters(design: &Design) -> impl Iterator<Item = &NodeParameter> {
     design.node_parameters.iter().filter(|it| it.basis != Basis::UsedAsName)
+}
+
+/// `on request pay(token in 1..3)`.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ParameterValues {
+    /// The name of the request.
+    pub request: &'static str,
+    /// The name of the parameter, as clients know it.
+    pub name: &'static str,
+    /// What workloads and searches send.
+    pub values: Domain,
+}
+
+/// The parameters for which a script lists the values.
+pub fn parameter_values(design: &Design) -> &[ParameterValues] {
+    &design.parameter_values
 }
 
 impl NodeParameter {

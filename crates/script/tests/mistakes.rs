@@ -65,7 +65,7 @@ fn names_that_nothing_has_are_found_before_the_run() {
         (
             "x = 1",
             "x",
-            "expected a declaration: disk, memory, show, on, function, invariant, ghost, promise, eventually, kind, setting or bug, found `x`",
+            "expected a declaration: disk, memory, show, on, function, invariant, ghost, promise, eventually, sometimes, kind, setting or bug, found `x`",
         ),
     ] {
         let found = mistakes(script);

@@ -2,7 +2,7 @@
 
 use crate::why::fault_in_words;
 use netsplit_check::verdict::{Budget, Level};
-use netsplit_run::transactions::judge_transactions_of;
+use netsplit_run::transactions::{PROMISED, judge_transactions_of};
 use netsplit_run::verdicts::{as_judged, judge_by};
 use netsplit_run::{Cursor, Expectation, Session};
 use netsplit_sim::trace::FaultRow;
@@ -159,7 +159,8 @@ fn anomaly(session: &dyn Session) -> Option<Milestone> {
         let label = told!("not {}", "不满足 {}", level.name());
         return Some(Milestone { at: after(session, event), kind, label });
     }
-    let at = after(session, judge_transactions_of(session, QUICK)?.moment()?);
+    let promised = netsplit_run::script::isolation(session.scenario()).unwrap_or(PROMISED);
+    let at = after(session, judge_transactions_of(session, QUICK)?.moment_without(promised.min(PROMISED))?);
     Some(Milestone { at, kind: MilestoneKind::Failure, label: told!("isolation is broken", "隔离性被破坏") })
 }
 

@@ -186,15 +186,26 @@ pub struct CheckOptions {
     /// Check what a program's nodes show after every event, such as 'no-debt=all nodes.balance >= 0' (can be repeated)
     #[arg(long, value_name = "NAME=CONDITION")]
     invariant: Vec<String>,
-    /// Send a program's nodes a request of your own, such as 'transfer(to: node)'. A field is a node, nodes, a number or a range like 0..10 (can be repeated)
+    /// What a program's nodes show must meet this after the recovery, such as 'agree=no pair with a.max != b.max' (can be repeated)
+    #[arg(long, value_name = "NAME=CONDITION")]
+    eventually: Vec<String>,
+    /// A hunt passes only if what a program's nodes show meets this at some time, such as 'paid=some node.balance > 100' (can be repeated)
+    #[arg(long, value_name = "NAME=CONDITION")]
+    sometimes: Vec<String>,
+    /// Send a program's nodes a request of your own, such as 'pay(to: node, amount in 1..20)'. A field is a node, nodes or a number, or is in a range or a list (can be repeated)
     #[arg(long, value_name = "FORM")]
     request: Vec<String>,
 }
 
 impl CheckOptions {
-    /// The user's own invariants and requests.
+    /// The user's own conditions and requests.
     pub fn additions(&self) -> Additions {
-        Additions { invariants: self.invariant.clone(), requests: self.request.clone() }
+        Additions {
+            invariants: self.invariant.clone(),
+            eventually: self.eventually.clone(),
+            sometimes: self.sometimes.clone(),
+            requests: self.request.clone(),
+        }
     }
 
     /// Our checks. Nothing if none is asked for.

@@ -37,7 +37,7 @@ use netsplit_protocols::About;
 use netsplit_protocols::any::AnyWorld;
 use netsplit_query::Watch;
 use netsplit_scenario::check::TimelineSize;
-use netsplit_scenario::internal::node_arguments::NodeArguments;
+use netsplit_scenario::internal::arguments::Arguments;
 use netsplit_scenario::session::Recorded;
 use netsplit_scenario::{Progress, Scenario, Session, Tree, names, script};
 use netsplit_sim::trace::Fate;
@@ -93,7 +93,7 @@ pub struct Attack {
     /// What each node shows; nothing while it is down.
     shown: Vec<Option<Shown>>,
     clients: Vec<NodeId>,
-    node_arguments: NodeArguments,
+    arguments: Arguments,
     /// So many nodes play the protocol's first part. In a script, the order of the parts says nothing, so all nodes count.
     servers: u64,
     /// Messages that were made late, and may still be on their way.
@@ -104,6 +104,8 @@ pub struct Attack {
     written: Vec<(Option<Tree>, Tree)>,
     /// Whether a load may send the same few values again and again.
     repeats_values: bool,
+    /// The latest value that stood for `{n}`.
+    last_value: u64,
     /// The most keys that a load has had.
     keys: u64,
     /// How much is on the timeline, and whether that is enough: a find must fit into a link.
@@ -141,7 +143,7 @@ impl Attack {
             about: session.about(),
             shown: vec![None; nodes],
             clients: names::clients(session.about(), session.scenario()).collect(),
-            node_arguments: NodeArguments::of(session.about(), session.scenario()),
+            arguments: Arguments::of(session.about(), session.scenario()),
             servers: match script::design(session.scenario()) {
                 Some(_) => nodes as u64,
                 None => names::count(session.scenario(), &session.about().parts[0]).into(),
@@ -170,6 +172,7 @@ impl Attack {
             late: Vec::new(),
             repeats_values: unused.is_none(),
             values: unused.map_or(1_000, |unused| unused.start), // above those of the scenario's own clients
+            last_value: 0,
             written: Vec::new(),
             keys: 1,
             seen: 0,
@@ -193,7 +196,7 @@ impl Attack {
             agenda: self.agenda.clone(),
             shown: self.shown.clone(),
             clients: self.clients.clone(),
-            node_arguments: self.node_arguments.clone(),
+            arguments: self.arguments.clone(),
             late: self.late.clone(),
             written: self.written.clone(),
             entries: self.entries.clone(),

@@ -10,6 +10,7 @@ use super::strategy::{Strategy, Theme};
 use super::timing::{self, Timing, USUAL_TIMEOUT};
 use super::turns::Turn;
 use super::{FaultKind, Hunter};
+use netsplit_scenario::internal::Additions;
 use netsplit_scenario::program::maelstrom::{Op, Workload};
 use netsplit_scenario::program::{self, Nemesis, Options, with_requests, with_time_limit};
 use netsplit_scenario::{Scenario, Tree, Unplayable};
@@ -219,8 +220,9 @@ impl Hunter {
 
     /// The test with a time limit, and about so many requests.
     fn with_load(&self, mut scenario: Scenario, limit: Span, requests: u64) -> Scenario {
-        // A store needs its recovery only to serve again. For other workloads it is a promise: the time to converge.
+        // A store needs its recovery only to serve again. For other workloads and for an `eventually` it is a promise: the time to converge.
         if let Some(test) = program::test_of(&scenario)
+            && Additions::of(&scenario).eventually.is_empty()
             && matches!(test.workload, Workload::LinKv | Workload::TxnRwRegister | Workload::TxnListAppend)
             && let Some(recovery) = self.timing().recovery(Span::micros(test.recovery))
         {

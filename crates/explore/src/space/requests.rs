@@ -1,7 +1,7 @@
 //! The client requests of an exploration.
 
 use netsplit_protocols::About;
-use netsplit_scenario::internal::node_arguments::NodeArguments;
+use netsplit_scenario::internal::arguments::Arguments;
 use netsplit_scenario::{Scenario, Tree, names};
 use netsplit_sim::{Intervention, Moment, NodeId, Planned, Target};
 use netsplit_study::sweep::{self, Draw, filled_in};
@@ -58,7 +58,7 @@ fn invoke(
     mut op: Tree,
     nth: u32,
 ) -> Intervention<Tree> {
-    NodeArguments::of(about, scenario).fill_in(&mut op, &mut draw.0);
+    Arguments::of(about, scenario).fill_in(&mut op, &(nth - 1).to_string(), &mut draw.0);
     let called = names::names(about, scenario);
     let mut name = || draw.0.pick(&called).cloned().unwrap_or_default();
     let first = name();

@@ -2,6 +2,7 @@
 
 use super::Bounds;
 use netsplit_scenario::fault_budget::FaultKind;
+use netsplit_scenario::internal::sometimes;
 use netsplit_scenario::script;
 use netsplit_scenario::tolerance::Tolerance;
 use netsplit_scenario::{Expectation, Scenario, Unplayable, locals, names, open_to_judge};
@@ -20,6 +21,8 @@ pub struct Scope {
     pub unchecked: Vec<&'static str>,
     /// The consistency models and isolation levels that the store promises or the scenario expects. None is checked: a state has no history.
     pub models: Vec<&'static str>,
+    /// The names of what a script states with `sometimes`. An exploration does not look for it.
+    pub unsought: Vec<String>,
     /// What is tried although the scenario does not tolerate it, or not so often: kinds of faults, `delay` and `requests`.
     pub untolerated: Vec<&'static str>,
 }
@@ -43,7 +46,8 @@ impl Scope {
         models.extend(promises_causal_convergence(&*session).then_some(CAUSAL_CONVERGENCE));
         models.shared_sort();
         models.dedup();
-        Ok(Scope { checked, unchecked, models, untolerated: untolerated(&scenario.tolerates(), bounds) })
+        let unsought = sometimes::declared(scenario).into_iter().map(|it| it.name).collect();
+        Ok(Scope { checked, unchecked, models, unsought, untolerated: untolerated(&scenario.tolerates(), bounds) })
     }
 
     /// Whether some promise of the protocol is checked. That a script runs without a mistake is none.

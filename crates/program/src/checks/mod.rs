@@ -10,6 +10,7 @@ mod serving;
 
 use crate::activity::Activity;
 use crate::deployment::{Checks, Deployment, Rules};
+use crate::own_invariant::When;
 use crate::protocol::Program;
 use breach::{Breach, Checked};
 use election::ElectionWatch;
@@ -40,8 +41,9 @@ pub(crate) fn invariants(checks: Checks) -> Vec<&'static Invariant> {
 }
 
 /// Whether an invariant demands that something happens in time.
-pub fn is_liveness(invariant: &str) -> bool {
+pub(crate) fn is_liveness(deployment: &Deployment, invariant: &str) -> bool {
     [election::STABLE.name, serving::SERVES.name].contains(&invariant)
+        || deployment.invariants.iter().any(|it| it.name == invariant && it.when == When::Eventually)
 }
 
 #[derive(Clone, Default)]
@@ -62,7 +64,26 @@ impl Watches {
         if self.broken.is_some() {
             return None;
         }
-        let Breach { invariant, facts, index } = self.check(deployment, scene, activity).err()?;
+        let breach = self.check(deployment, scene, activity).err()?;
+        self.report(deployment, scene, breach)
+    }
+
+    /// Judges the user's `eventually`. Call it at the first event after the recovery, before [`Watches::after`].
+    pub fn after_recovery(
+        &mut self,
+        deployment: &Deployment,
+        scene: &Scene<Program>,
+        was_calm: bool,
+    ) -> Option<Violation> {
+        if self.broken.is_some() {
+            return None;
+        }
+        let breach = self.own.after_recovery(deployment, scene, was_calm).err()?;
+        self.report(deployment, scene, breach)
+    }
+
+    fn report(&mut self, deployment: &Deployment, scene: &Scene<Program>, breach: Breach) -> Option<Violation> {
+        let Breach { invariant, facts, index } = breach;
         self.blamed_index = index.map(|index| (invariant, index));
         let sentences = facts.iter().skip(facts.len().saturating_sub(TOLD_FACTS)).map(|(at, fact)| {
             let name = deployment.address(at.node);

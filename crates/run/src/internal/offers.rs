@@ -4,11 +4,13 @@
 //! as the type of a CRDT. So one node of each part is asked, in a run of its own.
 
 use super::Capabilities;
+use crate::internal::arguments::Arguments;
 use crate::names::{clients, handlers};
 use crate::sandbox::{FirstRequest, Setup, is_sandbox, sandbox_like};
 use crate::session::{NodeNow, Recorded, Session};
 use crate::{Scenario, Tree, catalogue, form, gallery, open_unhashed};
 use netsplit_protocols::about::UNSUPPORTED;
+use netsplit_protocols::script::internal::{Domain, Value as ScriptValue};
 use netsplit_protocols::{Field, FieldKind, OpForm};
 use netsplit_sim::card::Item;
 use netsplit_sim::{Condition, Fork, Intervention, NodeId, Prominence, Time};
@@ -155,6 +157,16 @@ impl Offers {
     }
 
     fn sample(&self, session: &dyn Session, node: NodeId, op: &OpForm, field: &Field) -> Option<String> {
+        match Arguments::of(session.about(), session.scenario()).listed(op.name, field.name) {
+            Some(Domain::Between(least, _)) => return Some(least.to_string()),
+            // A form has only numbers and texts, and fills in no placeholder.
+            Some(Domain::OneOf(values)) => match values.first() {
+                Some(ScriptValue::Number(number)) => return Some(number.to_string()),
+                Some(ScriptValue::Text(text)) if !text.contains('{') => return Some(text.to_string()),
+                _ => {}
+            },
+            None => {}
+        }
         if matches!(field.kind, FieldKind::Node | FieldKind::Nodes) {
             let sample = sandbox_setup(session).sample_nodes.unwrap_or(field.sample);
             return Some(sample_nodes(session.names(), node, sample));

@@ -1,4 +1,4 @@
-//! The invariants and requests that a user adds to a program's test.
+//! The conditions and requests that a user adds to a program's test.
 
 use crate::internal::Capabilities;
 use crate::model::Scenario;
@@ -8,17 +8,23 @@ use netsplit_program::internal::RequestForm;
 use netsplit_sim::{Dice, Intervention, Moment, NodeId, Planned, Seed, Span, Time};
 
 const INVARIANTS: &str = "invariants";
+const EVENTUALLY: &str = "eventually";
+const SOMETIMES: &str = "sometimes";
 const REQUESTS: &str = "requests";
 /// What sets the draws of these requests apart from others of a seed.
 const SCHEDULE: u64 = 0x0b5e_9e57_0000_0000;
 /// A workload makes so many requests for each one of the user's.
 const RARITY: u64 = 10;
 
-/// The invariants and requests of the user's own, as they are written.
+/// The conditions and requests of the user's own, as they are written.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Additions {
     /// Each is `NAME=CONDITION`.
     pub invariants: Vec<String>,
+    /// The same, for what must be true when the recovery is over. So no search may shorten that.
+    pub eventually: Vec<String>,
+    /// The same, for what a search must reach.
+    pub sometimes: Vec<String>,
     /// Each is like `transfer(to: node)`.
     pub requests: Vec<String>,
 }
@@ -33,20 +39,33 @@ impl Additions {
                 .collect(),
             _ => Vec::new(),
         };
-        Additions { invariants: texts(INVARIANTS), requests: texts(REQUESTS) }
+        Additions {
+            invariants: texts(INVARIANTS),
+            eventually: texts(EVENTUALLY),
+            sometimes: texts(SOMETIMES),
+            requests: texts(REQUESTS),
+        }
     }
 
     /// Whether there are none.
     pub fn is_empty(&self) -> bool {
-        self.invariants.is_empty() && self.requests.is_empty()
+        !self.has_conditions() && self.requests.is_empty()
+    }
+
+    /// Whether any of them reads what the nodes show.
+    pub fn has_conditions(&self) -> bool {
+        !(self.invariants.is_empty() && self.eventually.is_empty() && self.sometimes.is_empty())
     }
 
     /// Gives a test those that it does not have yet.
     pub fn add_to(&self, scenario: &mut Scenario) {
         let known = Additions::of(scenario);
-        for (key, known, added) in
-            [(INVARIANTS, known.invariants, &self.invariants), (REQUESTS, known.requests, &self.requests)]
-        {
+        for (key, known, added) in [
+            (INVARIANTS, known.invariants, &self.invariants),
+            (EVENTUALLY, known.eventually, &self.eventually),
+            (SOMETIMES, known.sometimes, &self.sometimes),
+            (REQUESTS, known.requests, &self.requests),
+        ] {
             if !added.is_empty() {
                 let all = known.iter().chain(added.iter().filter(|it| !known.contains(it)));
                 scenario.config.insert(key.to_owned(), Tree::List(all.cloned().map(Tree::Text).collect()));

@@ -9,7 +9,7 @@ mod steps;
 mod types;
 mod usage;
 
-use crate::design::Design;
+use crate::design::{Design, Sometimes};
 use crate::mistake::Mistake;
 use crate::parameter::{ALL_KINDS, Container, NodeParameter};
 use crate::program::{Message, Variable};
@@ -30,12 +30,13 @@ pub(crate) fn node_parameters(design: &Design) -> Vec<NodeParameter> {
     if Usages::new(design).is_empty() {
         return Vec::new();
     }
-    Inference::of(design).map_or(Vec::new(), |it| it.usages.node_parameters())
+    // A `sometimes` must not change a run, so it has no say in what a handler gets.
+    Inference::of(design, &[]).map_or(Vec::new(), |it| it.usages.node_parameters())
 }
 
-/// Warns of each field that an invariant or an assertion reads, and that nothing can write.
+/// Warns of each field that an invariant, a `sometimes` or an assertion reads, and that nothing can write.
 pub(crate) fn unwritten_fields(design: &Design) -> Vec<Mistake> {
-    let mut reads = Inference::of(design).map_or(Vec::new(), |it| it.reads);
+    let mut reads = Inference::of(design, &design.sometimes).map_or(Vec::new(), |it| it.reads);
     reads.retain(|read| !read.may_exist);
     // In `a.b.c`, `c` is missing only because `b` is.
     reads.dedup_by(|next, first| next.span.start == first.span.end + 1);
@@ -98,7 +99,7 @@ struct Inference<'a> {
 }
 
 impl<'a> Inference<'a> {
-    fn of(design: &'a Design) -> Option<Inference<'a>> {
+    fn of(design: &'a Design, sometimes: &[Sometimes]) -> Option<Inference<'a>> {
         let mut inference = Inference {
             design,
             stored: Vec::new(),
@@ -114,7 +115,7 @@ impl<'a> Inference<'a> {
         loop {
             let before = inference.stored.clone();
             inference.first_values();
-            inference.handlers();
+            inference.handlers(sometimes);
             if inference.work > MOST_WORK {
                 return None;
             }
@@ -139,7 +140,7 @@ impl<'a> Inference<'a> {
         }
     }
 
-    fn handlers(&mut self) {
+    fn handlers(&mut self, sometimes: &[Sometimes]) {
         let Design { program, kinds, .. } = self.design;
         for start in program.start.iter().chain(kinds.iter().flat_map(|kind| &kind.start)) {
             self.run(start, Vec::new());
@@ -159,6 +160,10 @@ impl<'a> Inference<'a> {
         self.is_check = true;
         for invariant in &program.invariants {
             self.run(&invariant.handler, Vec::new());
+        }
+        for Sometimes { condition, .. } in sometimes {
+            self.expression(condition);
+            self.locals.clear();
         }
         self.is_check = false;
     }

@@ -80,13 +80,9 @@ pub(super) fn scan<'a>(text: &'a str, tokens: &[Token]) -> (Declared<'a>, Outlin
         let is_count =
             |further: usize| name(further) || tokens.get(at + further).is_some_and(|token| token.kind == Kind::Number);
         let signature = |further: usize| {
-            let pairs = tokens[at + further..].windows(2).take_while(|pair| pair[1].of(text) != ")");
-            // A word after one of these signs is a type.
-            let takes = pairs.filter(|pair| !matches!(pair[0].of(text), ":" | "[" | "{")).map(|pair| pair[1]);
             let takes =
-                takes.filter(|token| matches!(token.kind, Kind::Name | Kind::Keyword)).map(|token| token.of(text));
-            let has_some = word(further + 1) == "(";
-            Signature { name: word(further), takes: if has_some { takes.collect() } else { Vec::new() } }
+                if word(further + 1) == "(" { parameters(text, &tokens[at + further + 1..]) } else { Vec::new() };
+            Signature { name: word(further), takes }
         };
         // These words are names wherever they do not begin a declaration.
         let declares = depth == usize::from(owner.is_some()) && name(1);
@@ -106,7 +102,7 @@ pub(super) fn scan<'a>(text: &'a str, tokens: &[Token]) -> (Declared<'a>, Outlin
                 outline.bugs.push(bug);
                 outline.starts.push(at);
             }
-            ("eventually", _, "{" | "within") | ("ring", _, "of") | ("picture", _, "{") if declares => {
+            ("eventually", _, "{" | "within") | ("ring", _, "of") | ("picture" | "sometimes", _, "{") if declares => {
                 outline.starts.push(at)
             }
             ("disk", first, _) if name(1) => {
@@ -144,6 +140,24 @@ pub(super) fn scan<'a>(text: &'a str, tokens: &[Token]) -> (Declared<'a>, Outlin
         }
     }
     (declared, outline)
+}
+
+/// The names in the list that the tokens begin with, without their types and values.
+fn parameters<'a>(text: &'a str, tokens: &[Token]) -> Vec<&'a str> {
+    let (mut names, mut depth) = (Vec::new(), 0);
+    for pair in tokens.windows(2) {
+        let (before, word) = (pair[0].of(text), pair[1].of(text));
+        match word {
+            ")" => break,
+            "[" => depth += 1,
+            "]" => depth -= 1,
+            _ if depth == 0 && matches!(before, "(" | ",") && matches!(pair[1].kind, Kind::Name | Kind::Keyword) => {
+                names.push(word);
+            }
+            _ => {}
+        }
+    }
+    names
 }
 
 /// `servers`, `proxies`, `switches`.

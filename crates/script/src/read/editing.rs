@@ -27,6 +27,7 @@ pub const CONTEXTUAL: &[&str] = &[
     "promise",
     "ring",
     "setting",
+    "sometimes",
     "steady",
     "within",
 ];

@@ -39,7 +39,8 @@ impl Reader<'_> {
         Ok(())
     }
 
-    fn domain(&mut self) -> Read<Domain> {
+    /// `1..20` or `["a", "b"]`.
+    pub(super) fn domain(&mut self) -> Read<Domain> {
         let (from, first) = (self.span().start, self.literal_or_list()?);
         let last = if self.took("..") { Some(self.literal()?) } else { None };
         match (first.items(), first, last) {

@@ -17,7 +17,7 @@ pub(super) const ITEMS: &[&str] =
 pub(super) const STORE: &[(&str, &[&str])] =
     &[("put", &["key", "value"]), ("get", &["key"]), ("delete", &["key"]), ("cas", &["key", "expect", "value"])];
 
-impl Reader<'_> {
+impl<'a> Reader<'a> {
     /// All of them, and every mistake that is not another's doing.
     pub(super) fn items(&mut self) {
         while self.token().is_some() {
@@ -52,12 +52,7 @@ impl Reader<'_> {
         (self.locals, self.places, self.depth, self.loops, self.scope) = (Vec::new(), 0, 0, 0, Scope::Node);
         (self.shared_line, self.coverage.line, self.drawing) = (None, None, None);
         let from = self.span().start;
-        let rest = self.text.get(from as usize..).unwrap_or("");
-        let line = rest.lines().next().unwrap_or("");
-        // A brace after a colon belongs to the type of a parameter.
-        let block = line.match_indices('{').find(|(at, _)| !line[..*at].trim_end().ends_with(':'));
-        let head = block.map_or(line, |(at, _)| &line[..at]);
-        self.head = head.split("//").next().unwrap_or("").trim().to_owned();
+        self.head = self.head_of_item().to_owned();
         if let Some(kind) = self.owner {
             self.head = format!("{}: {}", self.outline.kinds[usize::from(kind)].name, self.head);
         }
@@ -75,15 +70,31 @@ impl Reader<'_> {
             "on" => self.handler(from),
             "function" => self.function(from),
             "invariant" | "eventually" => self.invariant(from),
+            "sometimes" => self.sometimes(),
             "let" | "var" => Err(self.wrong(told!(
                 "outside of handlers a variable begins with `memory` or `disk`",
                 "处理程序之外的变量以 `memory` 或 `disk` 开头"
             ))),
             _ => Err(self.expected(
-                "a declaration: disk, memory, show, on, function, invariant, ghost, promise, eventually, kind, setting or bug",
-                "声明：disk、memory、show、on、function、invariant、ghost、promise、eventually、kind、setting 或 bug",
+                "a declaration: disk, memory, show, on, function, invariant, ghost, promise, eventually, sometimes, kind, setting or bug",
+                "声明：disk、memory、show、on、function、invariant、ghost、promise、eventually、sometimes、kind、setting 或 bug",
             )),
         }
+    }
+
+    /// The first line of the declaration that comes next, up to its block.
+    fn head_of_item(&self) -> &'a str {
+        let from = self.span().start;
+        let (mut end, mut before) = (from, "");
+        for token in &self.tokens[self.at..] {
+            let word = token.of(self.text);
+            // A brace after a colon belongs to the type of a parameter.
+            if token.first && token.from > from || word == "{" && before != ":" {
+                break;
+            }
+            (end, before) = (token.to, word);
+        }
+        &self.text[from as usize..end as usize]
     }
 
     fn variable(&mut self) -> Read<()> {
@@ -217,6 +228,9 @@ impl Reader<'_> {
                 names.push(name);
                 if self.next() == ":" {
                     self.parameter_type(owner, name)?;
+                }
+                if self.next() == "in" {
+                    self.parameter_values(owner, name, names.len() - 1)?;
                 }
             }
         }

@@ -14,6 +14,7 @@ mod names;
 mod options;
 mod parameter_types;
 mod picture;
+mod sometimes;
 mod steps;
 
 pub(crate) use constant::constant;

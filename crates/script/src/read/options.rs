@@ -2,7 +2,7 @@
 
 use super::expressions::{number, unescaped};
 use super::{Read, Reader};
-use crate::design::{Bug, Setting};
+use crate::design::{Bug, CAUSAL_CONVERGENCE, Setting};
 use crate::intern::{lasting, translated};
 use crate::intrinsic::{Intrinsic, numbered};
 use crate::mistake::Mistake;
@@ -90,7 +90,8 @@ impl Reader<'_> {
     pub(super) fn settle_bugs(&mut self) {
         let promise = self.program.promise.as_ref().map(|(name, _)| name.replace('-', "_"));
         let own: Vec<&str> = self.program.invariants.iter().map(|invariant| invariant.name).collect();
-        let known: Vec<&str> = own.iter().copied().chain(BUILT_IN).chain(promise.as_deref()).collect();
+        let mut known: Vec<&str> = own.iter().copied().chain(BUILT_IN).chain(promise.as_deref()).collect();
+        known.extend(self.design.promises_causal_convergence.then_some("causal_convergence"));
         for (number, span) in self.broken.iter().enumerate() {
             let breaks = self.design.bugs[number].breaks;
             if !known.contains(&breaks) {
@@ -160,7 +161,10 @@ impl Reader<'_> {
         }
         let span = self.span();
         let model = self.name(("a consistency model, such as `linearizable`", "一致性模型，例如 `linearizable`"))?;
-        self.program.promise = Some((hyphenated(model), span));
+        match hyphenated(model) {
+            CAUSAL_CONVERGENCE => self.design.promises_causal_convergence = true,
+            model => self.program.promise = Some((model, span)),
+        }
         Ok(())
     }
 

@@ -1,10 +1,10 @@
-//! Parses the types of a request's parameters.
+//! Parses the types and the values of a request's parameters.
 
 use super::{Read, Reader, Scope};
 use crate::design::NODE;
 use crate::intern::lasting;
 use crate::mistake::Mistake;
-use crate::parameter::{ALL_KINDS, Basis, Container, Kinds, NodeParameter};
+use crate::parameter::{ALL_KINDS, Basis, Container, Kinds, NodeParameter, ParameterValues};
 use netsplit_sim::told;
 
 impl Reader<'_> {
@@ -39,6 +39,34 @@ impl Reader<'_> {
                 "`{request}` 的所有处理程序须为 `{name}` 声明相同的类型"
             );
             return Err(Mistake { span: self.since(from), what });
+        }
+        Ok(())
+    }
+
+    /// `in 1..20` or `in ["a", "b"]`, for the parameter at a position. The word `in` comes next.
+    pub(super) fn parameter_values(&mut self, request: &str, name: &str, position: usize) -> Read<()> {
+        let from = self.span().start;
+        if self.scope != Scope::Request {
+            return Err(self.wrong(told!(
+                "only the parameters of a request take their values from a range or a list: write just `{name}`",
+                "只有请求的参数才能从范围或列表中取值：请只写 `{name}`"
+            )));
+        }
+        self.take("in")?;
+        // Clients know a store's parameters by their usual names, whatever the handler calls them.
+        let usual = super::items::STORE.iter().find(|(known, _)| *known == request);
+        let name = usual.and_then(|(_, fields)| fields.get(position).copied()).unwrap_or(name);
+        let declared = ParameterValues { request: lasting(request), name: lasting(name), values: self.domain()? };
+        match self.design.parameter_values.iter().find(|it| it.request == request && it.name == name) {
+            None => self.design.parameter_values.push(declared),
+            Some(earlier) if *earlier == declared => {}
+            Some(_) => {
+                let what = told!(
+                    "all handlers of `{request}` must give `{name}` the same values",
+                    "`{request}` 的所有处理程序须为 `{name}` 声明相同的取值"
+                );
+                return Err(Mistake { span: self.since(from), what });
+            }
         }
         Ok(())
     }

@@ -6,6 +6,7 @@ use super::limits::{Consumer, Usage, size_of_world};
 use super::liveness::{Deadline, is_at_rest};
 use super::observer::{Observer, Outcome};
 use super::reads::Reads;
+use super::sightings::Sightings;
 use super::steady::Steady;
 use crate::cost::Cost;
 use crate::design::{Design, PATIENCE};
@@ -37,6 +38,7 @@ const SMALL_GHOST: u64 = 256;
 pub struct Judge {
     pub(super) deployment: Option<Fixed<Deployment>>,
     observers: Vec<Observed>,
+    sightings: Sightings,
     /// That of answers, if the script promises them.
     deadline: Option<Deadline>,
     /// The nodes that have ever crashed.
@@ -87,7 +89,9 @@ impl Monitor<Script> for Judge {
             self.mistake = None;
         }
         let mut found = vec![self.gone_wrong(scene), self.flood.after(scene, scene.world.size().pow(2))];
-        self.check_invariants(scene, works_since, &mut found);
+        let steady = self.steady.after(scene);
+        self.check_invariants(scene, works_since, steady, &mut found);
+        self.note_sightings(scene, works_since, steady, &mut found);
         if self.usage.count(scene) {
             self.usage.measured(self.bytes(scene.world));
         }
@@ -181,10 +185,10 @@ impl Judge {
         &mut self,
         scene: &Scene<Script>,
         works_since: Option<Time>,
+        steady: Span,
         found: &mut Vec<Result<(), Violation>>,
     ) {
         let now = scene.world.now();
-        let steady = self.steady.after(scene);
         let Some(deployment) = &self.deployment else { return };
         let calm = works_since.map_or(Span::ZERO, |since| now.since(since));
         for Observed { design, ghosts, checks } in &mut self.observers {
@@ -233,6 +237,28 @@ impl Judge {
         }
     }
 
+    /// Looks for what the script declares with `sometimes`, and adds a mistake in such a condition to `found`.
+    fn note_sightings(
+        &mut self,
+        scene: &Scene<Script>,
+        works_since: Option<Time>,
+        steady: Span,
+        found: &mut Vec<Result<(), Violation>>,
+    ) {
+        let (Some(deployment), Some(Observed { design, ghosts, .. }), false) =
+            (&self.deployment, self.observers.first_mut(), self.is_timeless)
+        else {
+            return;
+        };
+        let calm = works_since.map_or(Span::ZERO, |since| scene.world.now().since(since));
+        let observer = || Observer::new(scene, deployment, &self.disks, calm).with_steady(steady);
+        if let Err(mistake) = self.sightings.after(scene, design, &observer, ghosts, &mut self.usage) {
+            let mistake = RunMistake::new(scene, scene.node.unwrap_or(NodeId(0)), &design.program, &mistake);
+            found.push(Err(mistake.violation()));
+            self.mistake.get_or_insert(Arc::new(mistake));
+        }
+    }
+
     /// A ghost variable of the script or exam that has an invariant.
     pub(super) fn ghost(&self, invariant: &str, name: &str) -> Option<&Value> {
         let has_it = |it: &&Observed| it.design.program.invariants.iter().any(|known| known.name == invariant);
@@ -257,6 +283,14 @@ pub fn is_recovering(recording: &dyn AnyRecording) -> Option<bool> {
     let judge = recording.monitor()?.downcast_ref::<Judge>()?;
     let checks = judge.observers.iter().flat_map(|observed| &observed.checks);
     checks.filter(|check| check.deadline.is_some()).map(|check| check.fails_since.is_some()).max()
+}
+
+/// Each `sometimes` that was true in a script's recording, with the first such event.
+pub fn seen(recording: &dyn AnyRecording) -> Vec<(&'static str, EventId)> {
+    match recording.monitor().and_then(|monitor| monitor.downcast_ref::<Judge>()) {
+        Some(Judge { deployment: Some(deployment), sightings, .. }) => sightings.seen(&deployment.design),
+        _ => Vec::new(),
+    }
 }
 
 /// A mistake that a script or its exam made while it ran.

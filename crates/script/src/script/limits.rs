@@ -40,6 +40,7 @@ pub(super) enum Consumer {
     Timer(&'static str),
     Request(&'static str),
     Invariant(&'static str),
+    Sometimes(&'static str),
     /// Variables are hashed and measured, whatever changed them.
     Variables,
 }
@@ -66,6 +67,7 @@ impl Consumer {
             Consumer::Timer(name) => told!("`on timer {name}`", "`on timer {name}` "),
             Consumer::Request(name) => told!("`on request {name}`", "`on request {name}` "),
             Consumer::Invariant(name) => told!("the invariant `{name}`", "不变式 `{name}` "),
+            Consumer::Sometimes(name) => told!("`sometimes {name}`", "`sometimes {name}` "),
             Consumer::Variables => {
                 told!("large variables, which cost steps at every event,", "大的变量（每个事件都消耗步数）")
             }

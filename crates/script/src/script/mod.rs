@@ -11,6 +11,7 @@ mod liveness;
 mod observer;
 mod reads;
 mod settings;
+mod sightings;
 mod start;
 mod starts;
 mod steady;
@@ -25,17 +26,24 @@ pub use settings::{PROTOCOL, answers_within};
 /// What the grader and explanations need. It can change in any release.
 #[doc(hidden)]
 pub mod internal {
-    pub use super::judge::{NO_MISTAKES, RunMistake, has_exceeded_event_limit, is_recovering, mistake};
+    pub use super::judge::{NO_MISTAKES, RunMistake, has_exceeded_event_limit, is_recovering, mistake, seen};
     pub use super::reads::{EvidenceKind, Reads, ghost, line_prints, lines_that_set, reads, running_design};
     pub use super::settings::review;
+    pub use super::sightings::sometimes;
     pub use crate::Value;
     pub use crate::exam::{Domain, ExamRequest, computes_with, mentions, recovery, requests};
     pub use crate::flow::{Effect, Flow, Output, Source, flow};
     pub use crate::machine::evidence::ReadItem;
     pub use crate::node::ABANDONED;
-    pub use crate::parameter::{NodeParameter, node_parameters};
+    pub use crate::parameter::{NodeParameter, ParameterValues, node_parameters, parameter_values};
+
+    /// Whether a script or an exam says `promise causal_convergence`.
+    pub fn promises_causal_convergence(design: &crate::Design) -> bool {
+        design.promises_causal_convergence
+    }
 }
 
+use crate::design::CAUSAL_CONVERGENCE;
 use crate::node::{Deployed, Deployment};
 use crate::{Mistake, Value};
 use netsplit_common::about::{About, Bugs, words};
@@ -84,6 +92,8 @@ fn level(design: &Design) -> Option<Level> {
 
 /// What a script can promise of transactions, by the names that the checker has for it.
 pub const ISOLATIONS: [&str; 3] = ["snapshot-isolation", "serializable", "strict-serializable"];
+/// The checker's other isolation levels. The list above is released with its length.
+const OTHER_ISOLATIONS: [&str; 3] = ["read-uncommitted", "read-committed", "strong-session-serializable"];
 
 impl Config {
     fn deployment(&self, bugs: Bugs, cast: &Cast) -> Result<Deployment, Impossible> {
@@ -99,6 +109,14 @@ impl Config {
             let words = words("only the script can declare kinds of nodes and bugs", "只有脚本才能声明节点种类和缺陷");
             return Err(Impossible::new("exam", words));
         }
+        // A grade counts only failures, so it would pass over them without a word.
+        if exam.as_ref().is_some_and(|exam| !exam.sometimes.is_empty()) {
+            let words = words(
+                "an exam cannot have a `sometimes`: state what a solution must reach with `eventually`",
+                "考题中不能有 `sometimes`：请用 `eventually` 说明解答须达到的状态",
+            );
+            return Err(Impossible::new("exam", words));
+        }
         if let Some(request) = script.exam_requests.first() {
             let words = words(
                 "only an exam declares requests: write `on request {name}`, and a block",
@@ -107,7 +125,8 @@ impl Config {
             return Err(Impossible::new("script", words).with("name", request.name));
         }
         for (setting, design) in std::iter::once(("script", &script)).chain(exam.iter().map(|exam| ("exam", exam))) {
-            let known = Level::ALL.iter().map(|level| level.name()).chain(ISOLATIONS);
+            let known = Level::ALL.iter().map(|level| level.name()).chain([CAUSAL_CONVERGENCE]);
+            let known = known.chain(ISOLATIONS).chain(OTHER_ISOLATIONS);
             if let Some((name, _)) =
                 design.program.promise.as_ref().filter(|(name, _)| known.clone().all(|it| it != *name))
             {

@@ -4,6 +4,7 @@ use super::durable::Disks;
 use super::inputs::{Inputs, Read};
 use super::reads::EvidenceKind;
 use crate::cost::Cost;
+use crate::design::Sometimes;
 use crate::machine::evidence::AtFailure;
 use crate::machine::{Act, Host, Machine, State};
 use crate::node::{Deployment, list_of};
@@ -90,6 +91,22 @@ impl<'a, 's> Observer<'a, 's> {
             return Outcome::Fails(Violation { invariant: invariant.name, event, evidence }, kinds, read, failure);
         }
         done.map_or_else(Outcome::Mistaken, |_| Outcome::Holds(self.inputs.take()))
+    }
+
+    /// Whether the condition of a `sometimes` is true, and what it has read.
+    pub fn test(
+        mut self,
+        sometimes: &Sometimes,
+        ghosts: &mut [Value],
+        cost: &mut Cost,
+    ) -> Result<(bool, Inputs), Box<Mistake>> {
+        let Deployment { design, names, .. } = self.deployment;
+        let state = State { ghosts, ..State::default() };
+        let mut machine = Machine::new(&design.program, state, &mut self).naming(names);
+        let is_true = machine.test(&sometimes.condition, sometimes.places);
+        *cost += machine.cost();
+        cost.steps += self.running.get().map_or(0, |_| self.scene.world.size() as u64);
+        Ok((is_true?, self.inputs.take()))
     }
 
     fn operation(&self, operation: &Operation<Script>, answered: bool) -> Value {

@@ -154,6 +154,7 @@ pub(crate) fn broken_promise(session: &dyn Session, judged: &Judged) -> Option<(
 #[doc(hidden)]
 pub fn promises_causal_convergence(session: &dyn Session) -> bool {
     matches!(session.recorded(), Recorded::Run(run) if run.world().promises_causal_convergence())
+        || netsplit_run::internal::script_promises_causal_convergence(session.scenario())
 }
 
 /// Whether clients saw less than that.
@@ -173,7 +174,10 @@ pub(crate) fn broken_isolation(session: &dyn Session, budget: Budget) -> Option<
     let judged = judge_transactions_of(session, budget)?;
     let promised = script::isolation(session.scenario()).unwrap_or(PROMISED);
     match (judged.holds(), judged.has(promised)) {
-        (Some(false), _) => Some((judged.moment().unwrap_or(latest(session)), FlawKind::Isolation)),
+        // A script may promise less than other stores do.
+        (Some(false), _) if promised >= PROMISED => {
+            Some((judged.moment().unwrap_or(latest(session)), FlawKind::Isolation))
+        }
         (_, Some(true)) => None,
         (_, Some(false)) => {
             Some((judged.moment_without(promised).unwrap_or(latest(session)), FlawKind::ScriptIsolation(promised)))

@@ -1,7 +1,7 @@
 //! Draws the fault-free part of a scenario from a seed: protocol, network and workload.
 
 use netsplit_protocols::{About, FieldKind, OpForm};
-use netsplit_run::internal::{Capabilities, node_arguments};
+use netsplit_run::internal::{Capabilities, arguments};
 use netsplit_run::model::{Scenario, Workload};
 use netsplit_run::names;
 use netsplit_run::tree::Tree;
@@ -146,7 +146,7 @@ fn form(about: &About, op: &OpForm) -> Tree {
     let mut field = |field: &netsplit_protocols::Field| {
         // The seeds of the catalogue's protocols are released with lists of a fixed length.
         if field.kind == FieldKind::Nodes && Capabilities::of_protocol(about.name).can_edit_source {
-            return (field.name.to_owned(), Tree::Text(node_arguments::SOME_NODES.to_owned()));
+            return (field.name.to_owned(), Tree::Text(arguments::SOME_NODES.to_owned()));
         }
         let gap = match field.kind {
             FieldKind::Node | FieldKind::Nodes => "{node}".to_owned(),

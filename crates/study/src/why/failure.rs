@@ -289,7 +289,7 @@ impl Failure {
                 };
             }
         }
-        self.is_liveness = program::internal::is_liveness(self.name);
+        self.is_liveness = program::internal::is_liveness(recording, self.name);
         let key = |name: &str| TreeStep::Key(name.to_owned());
         if let Some((_, index)) = program::internal::blamed_index(recording).filter(|it| it.0.invariant == self.name) {
             self.places.push(vec![key(program::internal::LOG), key(&index.to_string())]);

@@ -100,6 +100,9 @@ impl Attack {
                 self.values += 1;
                 let few = self.phase.client_load.few_values.then(|| self.draw.0.below(3));
                 let value = few.filter(|_| self.repeats_values).unwrap_or(self.values);
+                if text.contains("{n}") {
+                    self.last_value = value;
+                }
                 let keys = self.phase.client_load.keys;
                 self.keys = self.keys.max(keys);
                 let key = self.draw.0.below(if keys == 0 { self.keys } else { keys }) as usize;
@@ -110,8 +113,12 @@ impl Attack {
             }
             Tree::List(gaps) => {
                 let mut items = Vec::new();
-                for item in gaps.into_iter().map(|gap| self.filled_in(gap)) {
-                    items.extend((!items.contains(&item)).then_some(item)); // nobody names a node twice
+                for gap in gaps {
+                    let item = self.filled_in(gap.clone());
+                    // Nobody names a node twice, but a list that is written out stays as it is.
+                    if item == gap || !items.contains(&item) {
+                        items.push(item);
+                    }
                 }
                 Tree::List(items)
             }
@@ -131,7 +138,8 @@ impl Attack {
         let Some(value) = fields.get("value").cloned() else { return };
         let key = fields.get("key").cloned();
         let place = self.written.iter().position(|(other, _)| *other == key);
-        if let Some(expected) = fields.get_mut("expect") {
+        let is_listed = self.about.ops.iter().any(|op| self.arguments.listed(op.name, "expect").is_some());
+        if !is_listed && let Some(expected) = fields.get_mut("expect") {
             match place {
                 Some(place) if !self.draw.one_in(4) => *expected = self.written[place].1.clone(),
                 _ => return,

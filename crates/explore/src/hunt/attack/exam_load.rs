@@ -2,7 +2,8 @@
 
 use super::Attack;
 use netsplit_scenario::Tree;
-use netsplit_scenario::internal::exam::{Domain, Value, requests};
+use netsplit_scenario::internal::arguments::{change_texts, draw_value};
+use netsplit_scenario::internal::exam::requests;
 use netsplit_scenario::script::Design;
 use netsplit_study::sweep::Draw;
 use netsplit_text::internal::SharedSort;
@@ -39,33 +40,22 @@ impl ExamLoad {
         let request = requests(&exam).iter().find(|request| request.name == name)?;
         let mut fields = BTreeMap::new();
         for (field, domain) in request.fields.iter().zip(&request.values) {
-            let value = match domain {
-                Domain::Between(least, most) => {
-                    Tree::Int(least.saturating_add_unsigned(draw.0.below(most.abs_diff(*least).saturating_add(1))))
-                }
-                Domain::OneOf(values) => self.with_numbers(draw.0.pick(values)?, draw),
-            };
+            let mut value = draw_value(domain, &mut draw.0);
+            change_texts(&mut value, &mut |text| self.with_numbers(text, draw));
             fields.insert((*field).to_owned(), value);
         }
         Some(Tree::Map(BTreeMap::from([(name.to_owned(), Tree::Map(fields))])))
     }
 
-    fn with_numbers(&mut self, value: &Value, draw: &mut Draw) -> Tree {
-        match value {
-            Value::Bool(is) => Tree::Bool(*is),
-            Value::Number(number) => Tree::Int(*number),
-            Value::Text(text) => {
-                let text = text.replace("{last}", &self.last.to_string());
-                if text.contains("{n}") {
-                    self.last = draw.between(FRESH.0, FRESH.1);
-                    while !self.used.insert(self.last) {
-                        self.last += 1;
-                    }
-                }
-                Tree::Text(text.replace("{n}", &self.last.to_string()))
+    fn with_numbers(&mut self, text: &str, draw: &mut Draw) -> String {
+        let text = text.replace("{last}", &self.last.to_string());
+        if text.contains("{n}") {
+            self.last = draw.between(FRESH.0, FRESH.1);
+            while !self.used.insert(self.last) {
+                self.last += 1;
             }
-            list => Tree::List(list.items().unwrap_or_default().iter().map(|it| self.with_numbers(it, draw)).collect()),
         }
+        text.replace("{n}", &self.last.to_string())
     }
 }
 
@@ -77,7 +67,7 @@ impl Attack {
             _ => None,
         };
         let mut op = declared.unwrap_or(op);
-        self.node_arguments.fill_in(&mut op, &mut self.draw.0);
+        self.arguments.fill_in(&mut op, &self.last_value.to_string(), &mut self.draw.0);
         self.filled_in(op)
     }
 }

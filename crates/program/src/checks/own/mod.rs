@@ -1,19 +1,21 @@
-//! Checks the user's invariants on what the nodes show.
+//! Checks the user's invariants on what the nodes show, and notes when a `sometimes` is true.
 //!
 //! A misspelt name can make a condition always true or always false. So an invariant has no verdict until each of its names has
-//! been shown, and a violation before then waits.
+//! been shown, and a violation before then waits. Nor does a `sometimes` count before then.
 
+mod eventually;
 mod sight;
 
 use super::breach::{Breach, Checked};
 use crate::deployment::Deployment;
-use crate::own_invariant::OwnInvariant;
+use crate::own_invariant::{OwnInvariant, When};
 use crate::protocol::Program;
+use eventually::Ending;
 use netsplit_maelstrom::Finding;
 use netsplit_maelstrom::internal::finding;
 use netsplit_query::internal::{Mention, condition};
 use netsplit_query::words::Misspelt;
-use netsplit_sim::{Bilingual, Condition, Localise, NodeId, Scene, Time, told};
+use netsplit_sim::{Bilingual, Condition, EventId, Localise, NodeId, Scene, Time, told};
 use serde_json::Value;
 use sight::{ShownSight, State};
 use std::collections::BTreeSet;
@@ -39,6 +41,7 @@ pub(crate) struct OwnWatch {
     unreadable: Option<NodeId>,
     /// By invariant.
     progress: Vec<Progress>,
+    ending: Ending,
 }
 
 #[derive(Clone, Default)]
@@ -50,6 +53,15 @@ struct Progress {
     /// How often a node has changed the fields that it reads.
     changes: u64,
     breach: Option<Breach>,
+    /// The first event after which a `sometimes` was true.
+    seen: Option<EventId>,
+}
+
+impl Progress {
+    /// Something of the condition that no node has shown; a field, if one is missing.
+    fn missing<'a>(&self, invariant: &'a OwnInvariant) -> Option<&'a Mention> {
+        self.unshown.iter().map(|index| &invariant.condition.mentions[*index]).min_by_key(|it| it.field().is_none())
+    }
 }
 
 impl OwnWatch {
@@ -69,8 +81,7 @@ impl OwnWatch {
         if let Some(node) = scene.node.filter(|node| node.index() < self.states.len()) {
             self.note_state(deployment, scene, node);
         }
-        let members: Vec<NodeId> =
-            scene.world.ids().zip(&self.states).filter(|(_, it)| it.is_some()).map(|(id, _)| id).collect();
+        let members = self.members();
         // The nodes start one after the other, in the same instant.
         if members.is_empty() || scene.world.now() == Time::ZERO && members.len() < self.states.len() {
             return Ok(());
@@ -79,12 +90,21 @@ impl OwnWatch {
         let sight = ShownSight { scene, states: &self.states };
         for (nth, (invariant, progress)) in invariants.iter().zip(&mut self.progress).enumerate() {
             progress.has_applied = progress.has_applied || invariant.condition.applies_to(&members);
-            if progress.breach.is_none()
-                && (has_changed || invariant.condition.depends_on_time())
-                && let Some(witnesses) = invariant.condition.refute(&sight, &members)
-            {
-                let facts = sight.facts(nth, invariant, &witnesses);
-                progress.breach = Some(Breach { invariant: invariant.name, facts, index: None });
+            let may_differ = has_changed || invariant.condition.depends_on_time();
+            match invariant.when {
+                When::Always if may_differ && progress.breach.is_none() => {
+                    if let Some(witnesses) = invariant.condition.refute(&sight, &members) {
+                        let facts = sight.facts(nth, invariant, &witnesses);
+                        progress.breach = Some(Breach { invariant: invariant.name, facts, index: None });
+                    }
+                }
+                When::Sometimes if may_differ && progress.seen.is_none() && progress.unshown.is_empty() => {
+                    // Nothing refutes what is said of a node that is down, but that does not make it true.
+                    let is_true = invariant.condition.applies_to(&members)
+                        && invariant.condition.refute(&sight, &members).is_none();
+                    progress.seen = is_true.then_some(scene.event);
+                }
+                _ => {}
             }
             if progress.unshown.is_empty()
                 && let Some(breach) = progress.breach.take()
@@ -93,6 +113,11 @@ impl OwnWatch {
             }
         }
         Ok(())
+    }
+
+    /// The nodes that have a state.
+    fn members(&self) -> Vec<NodeId> {
+        (0..).zip(&self.states).filter(|(_, it)| it.is_some()).map(|(id, _)| NodeId(id)).collect()
     }
 
     fn note_state(&mut self, deployment: &Deployment, scene: &Scene<Program>, node: NodeId) {
@@ -137,26 +162,62 @@ impl OwnWatch {
 
     pub fn unshown(&self, deployment: &Deployment) -> Vec<Unshown> {
         let mut all = Vec::new();
-        for (OwnInvariant { name, condition, .. }, progress) in deployment.invariants.iter().zip(&self.progress) {
-            let missing =
-                progress.unshown.iter().map(|index| &condition.mentions[*index]).min_by_key(|it| it.field().is_none());
-            let why = if let Some(NodeId(node)) = self.unreadable {
-                told!("n{node} has shown a state that is no JSON object", "n{node} 显示的状态不是 JSON 对象")
-            } else if let Some(mention) = missing {
-                let what = self.describe(mention);
-                told!([what], "no node has shown {what}", "没有节点显示过{what}")
-            } else if progress.has_applied {
-                continue;
-            } else {
-                told!("the nodes that it speaks of have never all shown a state", "它涉及的节点从未都显示过状态")
+        for (invariant, progress) in deployment.invariants.iter().zip(&self.progress) {
+            let Some(why) = self.what_is_lacking(invariant, progress) else { continue };
+            let name = invariant.name;
+            let why = match invariant.when {
+                When::Always | When::Eventually => {
+                    told!(
+                        [why],
+                        "the invariant {name} cannot be judged, because {why}",
+                        "无法判定不变式 {name}，因为{why}"
+                    )
+                }
+                When::Sometimes => {
+                    told!([why], "sometimes {name} was not seen, because {why}", "没有见到 sometimes {name}，因为{why}")
+                }
             };
-            all.push(Unshown {
-                invariant: name,
-                is_field: missing.is_some_and(|it| it.field().is_some() && !self.is_empty_everywhere(it)),
-                why: told!(
-                    [why],
-                    "the invariant {name} cannot be judged, because {why}",
-                    "无法判定不变式 {name}，因为{why}"
+            let is_field =
+                progress.missing(invariant).is_some_and(|it| it.field().is_some() && !self.is_empty_everywhere(it));
+            all.push(Unshown { invariant: name, is_field, why });
+        }
+        all
+    }
+
+    /// Says what the nodes have yet to show for a condition, if anything.
+    fn what_is_lacking(&self, invariant: &OwnInvariant, progress: &Progress) -> Option<Bilingual> {
+        if let Some(NodeId(node)) = self.unreadable {
+            Some(told!("n{node} has shown a state that is no JSON object", "n{node} 显示的状态不是 JSON 对象"))
+        } else if let Some(mention) = progress.missing(invariant) {
+            let what = self.describe(mention);
+            Some(told!([what], "no node has shown {what}", "没有节点显示过{what}"))
+        } else if progress.has_applied {
+            None
+        } else {
+            Some(told!("the nodes that it speaks of have never all shown a state", "它涉及的节点从未都显示过状态"))
+        }
+    }
+
+    /// Each `sometimes` that was true, with the first such event.
+    pub fn seen(&self, deployment: &Deployment) -> Vec<(&'static str, EventId)> {
+        let all = deployment.invariants.iter().zip(&self.progress);
+        all.filter_map(|(invariant, progress)| Some((invariant.name, progress.seen?))).collect()
+    }
+
+    /// Says of each `sometimes` whether it was true. One run need not reach them all, so these are no verdicts.
+    pub fn remarks(&self, deployment: &Deployment) -> Vec<Bilingual> {
+        let mut all = Vec::new();
+        for (invariant, progress) in deployment.invariants.iter().zip(&self.progress) {
+            let name = invariant.name;
+            if invariant.when != When::Sometimes {
+                continue;
+            }
+            all.push(match (progress.seen, self.unshown(deployment).into_iter().find(|it| it.invariant == name)) {
+                (Some(event), _) => told!("sometimes {name} was seen at {event}", "在 {event} 见到了 sometimes {name}"),
+                (None, Some(unshown)) => unshown.why,
+                (None, None) => told!(
+                    "sometimes {name} was not seen in this run. A hunt passes only if one of its runs sees it",
+                    "这次运行没有见到 sometimes {name}。搜索须至少在一次运行中见到它，才算通过"
                 ),
             });
         }
@@ -214,15 +275,21 @@ impl OwnWatch {
     pub(super) fn findings(&self, deployment: &Deployment) -> Vec<Finding> {
         let unshown = self.unshown(deployment);
         let mut all = Vec::new();
-        for (OwnInvariant { name, text, .. }, progress) in deployment.invariants.iter().zip(&self.progress) {
+        for (OwnInvariant { when, name, text, .. }, progress) in deployment.invariants.iter().zip(&self.progress) {
+            let (text, doubt) = match when {
+                When::Always => (told!("{text}", "{text}"), None),
+                When::Eventually => (told!("in the end, {text}", "最终，{text}"), self.ending.doubt(name, deployment)),
+                When::Sometimes => continue,
+            };
             let sentence = match progress.changes {
-                0 => told!("{text}; but its fields never changed", "{text}；但其字段从未变化"),
-                changes => told!("{text}; changes of its fields: {changes}", "{text}；其字段变化了 {changes} 次"),
+                0 => told!([text], "{text}; but its fields never changed", "{text}；但其字段从未变化"),
+                changes => {
+                    told!([text], "{text}; changes of its fields: {changes}", "{text}；其字段变化了 {changes} 次")
+                }
             };
             let mut verdict = finding(name, true, sentence);
-            if let Some(it) = unshown.iter().find(|it| it.invariant == *name) {
-                verdict.holds = None;
-                verdict.sentence = it.why.clone();
+            if let Some(why) = unshown.iter().find(|it| it.invariant == *name).map(|it| it.why.clone()).or(doubt) {
+                (verdict.holds, verdict.sentence) = (None, why);
             }
             all.push(verdict);
         }

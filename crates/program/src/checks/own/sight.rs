@@ -30,7 +30,7 @@ pub(super) struct ShownSight<'a> {
 
 impl ShownSight<'_> {
     /// What each node shows of the witnesses against the nth invariant.
-    pub fn facts(&self, nth: usize, invariant: &OwnInvariant, witnesses: &[Witness]) -> Vec<Fact> {
+    pub fn shown_facts(&self, nth: usize, witnesses: &[Witness]) -> Vec<Fact> {
         let mut facts = Vec::new();
         for (node, state) in self.scene.world.ids().zip(self.states) {
             let mut values = Vec::new();
@@ -44,6 +44,12 @@ impl ShownSight<'_> {
             }
         }
         facts.sort_by_key(|(at, _)| at.event);
+        facts
+    }
+
+    /// The same, and the latest event if that has made the invariant false in another way.
+    pub fn facts(&self, nth: usize, invariant: &OwnInvariant, witnesses: &[Witness]) -> Vec<Fact> {
+        let mut facts = self.shown_facts(nth, witnesses);
         let here = At { node: self.scene.node.unwrap_or(NodeId(0)), event: self.scene.event };
         if self.scene.node.is_some_and(|node| self.condition(node) == Condition::Down) {
             facts.push((here, told!("is down, and so shows nothing", "已宕机，因此不显示任何状态")));

@@ -3,6 +3,8 @@
 use super::shrinker::{SHRINK_BUDGET, Shrinker};
 use crate::sweep::steps::{has_random_faults, with_listed_requests};
 use netsplit_run::Tree;
+use netsplit_run::internal::Additions;
+use netsplit_run::internal::arguments::Arguments;
 use netsplit_run::program::maelstrom::{Op, Workload};
 use netsplit_run::program::{self, with_clients_beside_nodes};
 use netsplit_sim::{Intervention, Link, Ratio, Span, Time};
@@ -22,8 +24,10 @@ pub(super) fn list_requests(shrinker: &mut Shrinker) {
     if let Some(listed) = shrinker.played().and_then(|session| with_listed_requests(&*session)) {
         shrinker.try_scenario(listed);
     }
-    // A store's final reads are on the timeline. Other workloads must keep their time to converge.
-    if program::test_of(&shrinker.scenario).is_some_and(|test| test.period.is_none() && is_store(test.workload)) {
+    // A store's final reads are on the timeline. Other workloads, and an `eventually`, must keep their time to converge.
+    if program::test_of(&shrinker.scenario).is_some_and(|test| test.period.is_none() && is_store(test.workload))
+        && Additions::of(&shrinker.scenario).eventually.is_empty()
+    {
         shrinker.try_change(|it| drop(it.config.insert("recovery".to_owned(), Tree::Text(Span::ZERO.exact()))));
     }
 }
@@ -62,11 +66,14 @@ pub(super) fn simplify_network(shrinker: &mut Shrinker) {
 /// Removes the items of lists in requests, and the reads and writes of transactions.
 pub(super) fn simplify_requests(shrinker: &mut Shrinker) {
     let is_test = program::test_of(&shrinker.scenario).is_some();
+    let Ok(about) = netsplit_run::check::protocol(&shrinker.scenario) else { return };
+    let arguments = Arguments::of(about, &shrinker.scenario);
     for place in (0..shrinker.scenario.timeline.len()).rev() {
         while let Some(Intervention::Invoke(client, op)) =
             shrinker.scenario.timeline.get(place).map(|it| it.what.clone())
         {
             let mut simpler = with_shorter_list(&op);
+            simpler.retain(|it| arguments.keeps_listed_values(&op, it));
             if is_test {
                 simpler.extend(shorter_transactions(&op));
             }

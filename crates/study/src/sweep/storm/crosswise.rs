@@ -3,6 +3,7 @@
 
 use super::Storm;
 use netsplit_protocols::shared::kv::{GET, PUT};
+use netsplit_run::internal::arguments::Arguments;
 use netsplit_run::names;
 use netsplit_run::tree::Tree;
 use netsplit_sim::{Intervention, NodeId, Span, Target, Time};
@@ -15,7 +16,11 @@ impl Storm<'_> {
     /// Now and then, if this is a store.
     pub(super) fn cross(&mut self, until: Time) {
         let is_known = |name: &str| self.about.ops.iter().any(|op| op.name == name);
-        if !is_known(PUT.name) || !is_known(GET.name) || !self.draw.one_in(SELDOM) {
+        // These requests have keys and values of their own.
+        let arguments = Arguments::of(self.about, self.scenario);
+        let lists_values =
+            [PUT, GET].iter().any(|op| op.fields.iter().any(|it| arguments.listed(op.name, it.name).is_some()));
+        if !is_known(PUT.name) || !is_known(GET.name) || lists_values || !self.draw.one_in(SELDOM) {
             return;
         }
         for _ in 0..self.draw.between(1, 3) {

@@ -15,7 +15,7 @@ use super::draw::Draw;
 use netsplit_protocols::About;
 use netsplit_run::check;
 use netsplit_run::internal::Capabilities;
-use netsplit_run::internal::node_arguments::{NodeArguments, SOME_NODES};
+use netsplit_run::internal::arguments::{Arguments, SOME_NODES};
 use netsplit_run::model::{Expectation, Prose, Scenario};
 use netsplit_run::names;
 use netsplit_run::open::open_to_judge;
@@ -224,9 +224,10 @@ impl<'s> Storm<'s> {
     }
     /// An operation for once.
     fn filled_in(&mut self, mut op: Tree, now: Time) -> Tree {
-        NodeArguments::of(self.about, self.scenario).fill_in(&mut op, &mut self.draw.0);
-        let names = names::names(self.about, self.scenario);
         let value = self.unused_values.as_mut().and_then(Iterator::next).unwrap_or(now.0 / 1_000);
+        let last = value.saturating_sub(1).to_string();
+        Arguments::of(self.about, self.scenario).fill_in(&mut op, &last, &mut self.draw.0);
+        let names = names::names(self.about, self.scenario);
         let mut node = || names.get(self.node().index()).cloned().unwrap_or_default();
         let first = node();
         filled_in(op, &value.to_string(), &first, &mut node)
