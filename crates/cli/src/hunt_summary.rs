@@ -3,7 +3,7 @@
 use crate::args::Part;
 use crate::{ExitStatus, never_ran};
 use netsplit_explore::hunt::Covered;
-use netsplit_explore::internal::{NeededFaults, why_not_green};
+use netsplit_explore::internal::{NeededFaults, NeverRepeated, sightings, why_not_green};
 use netsplit_scenario::{Scenario, check, gallery};
 use netsplit_study::internal::shrinking_gave_up;
 use netsplit_text::{Localise, line};
@@ -77,6 +77,8 @@ impl Summary {
         if finds.is_empty() && !is_unknown {
             self.scenario.iter().try_for_each(|scenario| never_ran::tell(scenario, covered, out))?;
             covered.points.statement().iter().try_for_each(|statement| writeln!(out, "{}", statement.en))?;
+            self.never_repeated().iter().try_for_each(|it| writeln!(out, "{}", it.localise().en))?;
+            never_ran::tell_seen(sightings(covered), out)?;
         }
         for (bug, name) in self.missed_bugs() {
             writeln!(out, "a scenario shows the bug {bug}: netsplit run {name}")?;
@@ -102,6 +104,10 @@ impl Summary {
         writeln!(out)
     }
 
+    fn never_repeated(&self) -> Option<NeverRepeated> {
+        NeverRepeated::of(self.scenario.as_ref()?)
+    }
+
     /// If no broken promise was found: the known bugs that are switched on, each with a scenario of the gallery that shows it.
     fn missed_bugs(&self) -> BTreeMap<&str, String> {
         let searched = self.scenario.as_ref().filter(|_| self.finds.is_empty() && self.condition.is_none());
@@ -122,12 +128,14 @@ impl Summary {
             "seed": self.seed, "most-faults": self.most_faults, "unfinished": self.is_unfinished,
             "points": covered.points.points, "runs-by-faults": covered.points.runs,
             "statement": covered.points.statement().map(|statement| statement.en),
+            "sometimes": sightings(covered),
             "at-limit": covered.at_limit,
             "without-verdict": covered.without_verdict, "without-verdict-reason": covered.first_without_verdict,
         });
         if let Some(scenario) = &self.scenario {
             totals["reached"] = json!({ "lines": covered.lines, "branches": covered.branches });
             never_ran::add_to(&mut totals, scenario, covered);
+            totals["never-repeated"] = json!(self.never_repeated().map(|it| it.names()).unwrap_or_default());
             totals["bugs-shown-by"] = json!(self.missed_bugs());
         }
         totals

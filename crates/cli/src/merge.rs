@@ -5,6 +5,7 @@ use crate::hunt_summary::{Summary, tell};
 use crate::input::{self, InputError};
 use crate::{CommandError, ExitStatus, find_file, remark};
 use netsplit_explore::hunt::Covered;
+use netsplit_explore::internal::add_sightings;
 use netsplit_scenario::link::decode;
 use netsplit_scenario::program;
 use serde_json::Value;
@@ -160,6 +161,7 @@ fn covered(totals: &Value) -> Covered {
     let reached = |key: &str| serde_json::from_value(totals["reached"][key].clone()).unwrap_or_default();
     let mut covered = Covered::default();
     (covered.lines, covered.branches) = (reached("lines"), reached("branches"));
+    add_sightings(&mut covered, &serde_json::from_value(totals["sometimes"].clone()).unwrap_or_default());
     covered.points.points = totals["points"].as_u64().unwrap_or_default();
     covered.points.runs = serde_json::from_value(totals["runs-by-faults"].clone()).unwrap_or_default();
     // No hunt plays so many runs, and the sum must not overflow.

@@ -6,6 +6,7 @@ use crate::patience::Patience;
 use crate::progress::{self, Bar, Status};
 use crate::threads::threads;
 use crate::{CommandError, ExitStatus, find_file, invariants, never_ran, only, patience, terminal};
+use netsplit_explore::internal::{NotGreen, Sightings};
 use netsplit_explore::unreached::Reached;
 use netsplit_scenario::check::check;
 use netsplit_scenario::link::{Link, decode, encode};
@@ -20,7 +21,7 @@ use std::collections::BTreeMap;
 use std::io::Write;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::{Sender, channel};
-use std::sync::{Mutex, PoisonError};
+use std::sync::{Mutex, MutexGuard, PoisonError};
 
 /// So many failed seeds get a line.
 const NAMED: usize = 1_000;
@@ -48,7 +49,7 @@ pub fn sweep(how: &SweepArgs, out: &mut impl Write) -> Result<ExitStatus, Comman
         threads: threads(how.threads),
         stop_at_first: how.first,
     };
-    let reached = Reached::default();
+    let reached = Coverage { lines: Reached::default(), sightings: Mutex::new(Sightings::of(&sweep.base)) };
     let patience = patience::until_interrupted(None);
     let report = run(&sweep, &stated, &reached, &patience, how, out)?;
     if patience.is_interrupted() {
@@ -57,11 +58,23 @@ pub fn sweep(how: &SweepArgs, out: &mut impl Write) -> Result<ExitStatus, Comman
     conclude(&sweep, &stated, &report, &reached, &patience, how, out)
 }
 
+/// What the runs of all threads have reached.
+struct Coverage {
+    lines: Reached,
+    sightings: Mutex<Sightings>,
+}
+
+impl Coverage {
+    fn sightings(&self) -> MutexGuard<'_, Sightings> {
+        self.sightings.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
 /// Plays the seeds, and prints each failure as soon as all lower seeds are played.
 fn run(
     sweep: &Sweep,
     stated: &Tolerance,
-    reached: &Reached,
+    reached: &Coverage,
     patience: &Patience,
     how: &SweepArgs,
     out: &mut impl Write,
@@ -72,7 +85,8 @@ fn run(
         let playing = scope.spawn(move || {
             let order = Mutex::new(InOrder { next: sweep.seeds.start, early: BTreeMap::new(), due });
             let watch = |seed, tried: &Tried| {
-                reached.add(tried.session.trace());
+                reached.lines.add(tried.session.trace());
+                reached.sightings().note(&*tried.session);
                 let limit = tried.session.limit_reached().map(|limit| limit.en);
                 order
                     .lock()
@@ -194,7 +208,7 @@ fn conclude(
     sweep: &Sweep,
     stated: &Tolerance,
     report: &Report,
-    reached: &Reached,
+    reached: &Coverage,
     patience: &Patience,
     how: &SweepArgs,
     out: &mut impl Write,
@@ -209,6 +223,9 @@ fn conclude(
         _ => Ok(()),
     };
     let remark = link.as_ref().and_then(|link| find_remark(&decode(link).ok()?.scenario));
+    let sightings = reached.sightings();
+    let never_seen = sightings.never_seen();
+    let is_well = failed == 0 && report.undecided.is_empty() && never_seen.is_empty();
     if how.json {
         let undecided = &report.undecided;
         let mut line = json!({ "seeds": seeds, "failed": failed, "events": report.events, "undecided": undecided });
@@ -224,11 +241,16 @@ fn conclude(
         if let Some(remark) = remark {
             line["remark"] = remark.en.into();
         }
-        never_ran::add_to(&mut line, &sweep.base, &reached.covered());
+        line["sometimes"] = json!(*sightings);
+        never_ran::add_to(&mut line, &sweep.base, &reached.lines.covered());
         writeln!(out, "{line}")?;
     } else {
         if failed == 0 {
-            never_ran::tell(&sweep.base, &reached.covered(), out)?;
+            never_ran::tell(&sweep.base, &reached.lines.covered(), out)?;
+            never_ran::tell_seen(&sightings, out)?;
+            if !never_seen.is_empty() {
+                writeln!(out, "unknown, because {}", line(&NotGreen::NeverSeen { names: never_seen }.localise().en))?;
+            }
         }
         if let Some(remark) = remark {
             writeln!(out, "{}", line(&remark.en))?;
@@ -244,5 +266,5 @@ fn conclude(
         writeln!(out)?;
     }
     saved?;
-    Ok(if failed == 0 && report.undecided.is_empty() { ExitStatus::Well } else { ExitStatus::Violated })
+    Ok(if is_well { ExitStatus::Well } else { ExitStatus::Violated })
 }

@@ -2,6 +2,7 @@
 
 use super::PointCoverage;
 use super::fault_rule::Trigger;
+use super::sightings::Sightings;
 use netsplit_protocols::About;
 use netsplit_sim::{Face, Prominence, Trace};
 use serde::{Deserialize, Serialize};
@@ -21,6 +22,8 @@ pub struct Covered {
     pub lines: BTreeSet<u16>,
     /// The [branches](Trace::BRANCH) of a script that were taken.
     pub branches: BTreeSet<u16>,
+    #[serde(default)]
+    pub(super) sightings: Sightings,
     /// How many faults were tried at the points of a run.
     #[serde(default)]
     pub points: PointCoverage,
@@ -35,6 +38,7 @@ impl Covered {
         self.lines.extend(&other.lines);
         self.branches.extend(&other.branches);
         self.points.add(&other.points);
+        self.sightings.add(&other.sightings);
     }
     /// The lines of the pseudo-code that never ran, as indices into [`About::lines`].
     pub fn lines_never_run(&self, about: &About) -> Vec<u16> {
@@ -47,6 +51,16 @@ impl Covered {
             set.insert(step & !Trace::BRANCH);
         }
     }
+}
+
+/// Which `sometimes` a hunt has seen.
+pub fn sightings(covered: &Covered) -> &Sightings {
+    &covered.sightings
+}
+
+/// Adds those that a part of a hunt has reported.
+pub fn add_sightings(covered: &mut Covered, sightings: &Sightings) {
+    covered.sightings.add(sightings);
 }
 
 /// All that was reached.

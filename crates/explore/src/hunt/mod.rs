@@ -29,16 +29,18 @@
 pub(crate) mod aimed_test;
 mod attack;
 mod catch;
-mod coverage;
+pub(crate) mod coverage;
 mod effort;
 mod fault_rule;
 pub(crate) mod known_bug;
 pub(crate) mod needed_faults;
 mod network_profile;
+pub(crate) mod never_repeated;
 pub(crate) mod not_green;
 mod novelty;
 mod points;
 mod program;
+pub(crate) mod sightings;
 mod strategy;
 mod timing;
 mod transitions;
@@ -65,6 +67,7 @@ use netsplit_sim::{EventId, Planned, Span, Time};
 use netsplit_study::flaws::{Flaw, flaws};
 use netsplit_study::sweep::{Allowance, Draw};
 use points::PointSearch;
+use sightings::Sightings;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use strategy::{Shares, Strategy};
@@ -87,6 +90,7 @@ pub struct Hunter {
     /// Whether runs differ from the scenario by interventions alone.
     branches: bool,
     coverage: Coverage,
+    sightings: Sightings,
     shares: Shares,
     points: PointSearch,
     transitions: TransitionSearch,
@@ -144,6 +148,7 @@ impl Hunter {
             about,
             asks: any_requests(about, &base, 24),
             allowance: Allowance::new(about, &base, None),
+            sightings: Sightings::of(&base),
             base,
             wanted,
             only: false,
@@ -306,6 +311,7 @@ impl Hunter {
         let mut covered = self.coverage.covered.clone();
         covered.add(&self.points.covered());
         covered.add(&self.transitions.reached.covered);
+        covered.sightings.add(&self.sightings);
         covered
     }
 

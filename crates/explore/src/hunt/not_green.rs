@@ -26,6 +26,11 @@ pub enum NotGreen {
         /// All runs.
         runs: u64,
     },
+    /// No run has reached what the code states with `sometimes`.
+    NeverSeen {
+        /// The names of those conditions.
+        names: Vec<String>,
+    },
 }
 
 /// Returns the reasons why a hunt without a find is not green, and none if it is.
@@ -40,6 +45,10 @@ pub fn why_not_green(_searched: Option<&Scenario>, covered: &Covered, runs: u64)
     } else if covered.at_limit > runs / RUNS_FOR_ONE_AT_LIMIT {
         reasons.push(NotGreen::OftenAtLimit { count: covered.at_limit, runs });
     }
+    let names = covered.sightings.never_seen();
+    if runs > 0 && !names.is_empty() {
+        reasons.push(NotGreen::NeverSeen { names });
+    }
     reasons
 }
 
@@ -50,6 +59,7 @@ impl NotGreen {
             NotGreen::NoRuns => "no-runs",
             NotGreen::MostlyWithoutVerdict { .. } => "mostly-without-verdict",
             NotGreen::OftenAtLimit { .. } => "often-at-limit",
+            NotGreen::NeverSeen { .. } => "never-seen",
         }
     }
 }
@@ -65,6 +75,11 @@ impl Localise for NotGreen {
             NotGreen::MostlyWithoutVerdict { count, runs } => {
                 let (count, runs) = (grouped(*count), grouped(*runs));
                 told!("{count} of the {runs} runs have no verdict", "{runs} 次运行中有 {count} 次没有结论")
+            }
+            NotGreen::NeverSeen { names } => {
+                let names =
+                    Bilingual::list(&names.iter().map(|name| format!("`sometimes {name}`")).collect::<Vec<_>>());
+                told!([names], "{names} came true in no run", " {names} 在任何一次运行中都没有成立")
             }
             NotGreen::OftenAtLimit { count, runs } => {
                 let (count, runs) = (grouped(*count), grouped(*runs));

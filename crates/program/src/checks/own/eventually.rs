@@ -44,7 +44,12 @@ impl Ending {
 
 impl OwnWatch {
     /// Judges the states that the nodes had before this event, which is the first after the recovery.
-    pub(in crate::checks) fn after_recovery(&mut self, deployment: &Deployment, scene: &Scene<Program>, was_calm: bool) -> Checked {
+    pub(in crate::checks) fn after_recovery(
+        &mut self,
+        deployment: &Deployment,
+        scene: &Scene<Program>,
+        was_calm: bool,
+    ) -> Checked {
         if !was_calm {
             self.ending = Ending::Disturbed;
             return Ok(());
