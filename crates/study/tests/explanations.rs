@@ -2,8 +2,8 @@
 
 use netsplit_run::link::decode;
 use netsplit_run::{Progress, Scenario, Session, file, gallery, open, open_link};
-use netsplit_sim::EventId;
 use netsplit_sim::trace::{Fate, What};
+use netsplit_sim::{EventId, Latency, Link, Ratio, Span};
 use netsplit_study::flaws::flaws;
 use netsplit_study::internal::{all_needed, explain_with_progress, story_of};
 use netsplit_study::why::{Explanation, Failure, Sentence, Step, explain, steps};
@@ -750,4 +750,96 @@ fn a_loss_that_only_renumbers_messages_is_no_trigger() {
     let (_, why) =
         explained(of_script(&format!("{COPIED}{greeting}"), &format!("{PUT_AND_GET}, {losses}")), "linearizable");
     says(change(&why), &["The trigger: if n1's `copy` to n2"]);
+}
+
+/// n1 lends a book to n2 and n3, and recalls it. A recall that overtakes the loan leaves the book with its reader.
+const LENT: &str = "\
+memory has_book = false
+memory returned = 0
+on request lend() { send loan() to peers
+    start timer recall in 50ms
+    reply }
+on timer recall { send recall() to peers }
+on loan() from library { has_book = true
+    send thanks() to library }
+on thanks() { }
+on recall() from library { has_book = false
+    send back() to library }
+on back() { returned += 1 }
+invariant all_back {
+    for node in nodes { if nodes[0].returned == 2 and node.has_book { fail \"keeps the book\" at node } }
+}
+";
+
+/// Both readers answer the recall, and only then n2 gets its loan.
+fn with_a_late_loan() -> Explanation {
+    let moves = r#"{ at = "0s", after = 3, by-hand = true }, { at = "1ms", invoke = "n1", op = { lend = {} } },
+        { at = "51ms", fire = "n1", timer = "recall" },
+        { at = "70ms", deliver = { from = "n1", to = "n2", nth = 1 } },
+        { at = "71ms", deliver = { from = "n1", to = "n3", nth = 1 } },
+        { at = "90ms", deliver = { from = "n2", to = "n1", nth = 0 } },
+        { at = "91ms", deliver = { from = "n3", to = "n1", nth = 0 } },
+        { at = "95ms", deliver = { from = "n1", to = "n2", nth = 0 } }"#;
+    let mut scenario = of_script(LENT, moves);
+    scenario.nodes.insert("node".to_owned(), 3);
+    explained(scenario, "all_back").1
+}
+
+#[test]
+fn a_trigger_by_hand_does_not_hold_only_because_a_move_delivers_another_message() {
+    // If n3 got its loan in time, its `thanks` would have the number of its `back`, and n1 would never count to two.
+    let why = with_a_late_loan();
+    says(change(&why), &["if n1's `loan` to n2 of step 1 arrives before step 3, the run holds."]);
+    let link = decode(&why.neighbour.unwrap().link).unwrap();
+    let holding = open_link(&link).unwrap().session;
+    let messages = holding.trace().messages_in(0..holding.trace().sent());
+    let returned = messages.filter(|(_, it)| it.tag.name == "back" && matches!(it.fate, Fate::Delivered(_)));
+    assert_eq!(returned.count(), 2);
+}
+
+#[test]
+fn a_message_that_another_type_overtakes_is_not_called_older() {
+    let story = lines(&with_a_late_loan());
+    says(&story, &["(late: `recall` was sent after it, but came in step 3)"]);
+    assert!(!story.contains("a newer one"), "{story}");
+}
+
+/// n1 gives up on n2 if its answer takes 200 ms. n2 notes the question first.
+const IMPATIENT: &str = "\
+disk asked = false
+memory gave_up = false
+on start { if me == nodes[0] { send ping() to peers
+    start timer patience in 200ms } }
+on ping() from asker { asked = true
+    send pong() to asker }
+on pong() { stop timer patience }
+on timer patience { gave_up = true }
+invariant patient { for node in nodes { if node.gave_up { fail \"has given up\" at node } } }
+";
+
+fn settings(scenario: Scenario) -> String {
+    story_of(&explained(scenario, "patient").1).settings.en.clone()
+}
+
+#[test]
+fn a_story_names_the_unusual_settings_that_its_failure_rests_on() {
+    let calm = of_script(IMPATIENT, "");
+    let slow = Link { latency: Latency::Constant(Span::millis(150)), ..calm.link };
+    assert_eq!(
+        settings(Scenario { link: slow, ..calm.clone() }),
+        "All links take 150ms. With the defaults (links take 5ms to 15ms), the run holds."
+    );
+    let lossy = Link { loss: Ratio::ONE, ..calm.link };
+    says(&settings(Scenario { link: lossy, ..calm.clone() }), &["Links lose 100% of the messages.", "the run holds"]);
+    says(&settings(Scenario { disk: Span::millis(300), ..calm }), &["Disks take 300ms for a write.", "the run holds"]);
+    let slowed = of_script(IMPATIENT, r#"{ at = "5ms", network = { latency = "1s" } }"#);
+    says(&settings(slowed), &["In step ", "the links change to a latency of 1s"]);
+}
+
+#[test]
+fn a_story_names_no_setting_that_is_usual_or_does_not_matter() {
+    let crashed = of_script(IMPATIENT, r#"{ at = "1ms", crash = "n2" }"#);
+    assert_eq!(settings(crashed.clone()), "");
+    let slow = Link { latency: Latency::Constant(Span::millis(60)), ..crashed.link };
+    assert_eq!(settings(Scenario { link: slow, ..crashed }), "");
 }

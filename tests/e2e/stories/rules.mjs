@@ -147,9 +147,9 @@ function onlyShows(code, source) {
 }
 
 /** 6. Every event that a sentence refers to is named by its step. */
-function* eventsAreNamedByStep({ steps, contradiction, cause, decisive, trigger }, run) {
+function* eventsAreNamedByStep({ steps, settings, contradiction, cause, decisive, trigger }, run) {
   const { requests } = run;
-  for (const sentence of [contradiction, cause, decisive, trigger, ...steps.map((it) => it.text)].filter(Boolean)) {
+  for (const sentence of [settings, contradiction, cause, decisive, trigger, ...steps.map((it) => it.text)].filter(Boolean)) {
     const text = withoutContents(sentence);
     if (/#\d/.test(text)) yield `an event has its number: ${sentence}`;
     for (const [list] of text.matchAll(/\bsteps? \d+((, | and | to )\d+\b)*/gi)) {

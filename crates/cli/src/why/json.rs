@@ -11,6 +11,7 @@ pub fn story(session: &dyn Session, explanation: &Explanation) -> Value {
     let story = story_of(explanation);
     json!({
         "check": story.name,
+        "settings": sentence(&story.settings),
         "contradiction": story.contradiction.en,
         "conflicts": Value::from_iter(story.conflicts.iter().map(|it| conflict(session, it))),
         "bug": story.bug,

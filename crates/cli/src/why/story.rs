@@ -19,6 +19,7 @@ pub fn print_story(session: &dyn Session, story: &Story, input: Option<&Input>, 
         Some((_, node, place)) if story.name == NO_MISTAKES => format!("{node} fails in {place}."),
         _ => story.contradiction.en.clone(),
     };
+    print_text(&story.settings.en, Some(Style::Doubtful), out)?;
     print_text(&contradiction, Some(Style::Bad), out)?;
     print_text(&values, Some(Style::Bad), out)?;
     print_text(&story.cause.en, None, out)?;

@@ -23,7 +23,10 @@ impl Sequence<'_> {
         let all = format!("p{},p{}", nodes[0].0, nodes[nodes.len() - 1].0);
         let mut lines = vec!["sequenceDiagram".to_owned()];
         lines.extend(nodes.iter().map(|node| format!("participant p{} as {}", node.0, escaped(self.name(*node)))));
-        lines.push(note(&all, &[self.say(&story.contradiction), self.values(), self.say(&story.cause)]));
+        lines.push(note(
+            &all,
+            &[self.say(&story.settings), self.say(&story.contradiction), self.values(), self.say(&story.cause)],
+        ));
         for index in self.in_view() {
             let step = &story.steps[index];
             let tags: String = self.tags(step).iter().flat_map(|(_, word)| ["(", word, ") "]).collect();

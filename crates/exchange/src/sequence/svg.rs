@@ -40,6 +40,7 @@ impl Sequence<'_> {
         }
         let title = self.say(&story.contradiction);
         let (mut header, height) = paragraphs(&[
+            ("seq-strong", Font::Strong, &self.say(&story.settings)),
             ("seq-title seq-conflict", Font::Title, &title),
             ("seq-code seq-conflict", Font::Code, &self.values()),
             ("", Font::Sentence, &self.say(&story.cause)),

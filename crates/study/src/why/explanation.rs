@@ -30,7 +30,7 @@ const MOST_EVIDENCE: usize = 24;
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Explanation {
-    /// The contradiction; then its cause and the change that avoids it, as far as they are known.
+    /// The contradiction; then unusual settings, its cause and the change that avoids it, as far as they are known.
     pub story: Vec<Sentence>,
     /// The facts or operations that contradict each other, and who waits for what.
     pub evidence: Vec<Sentence>,
@@ -191,6 +191,7 @@ fn explain_played(
     let evidence: Vec<_> = failure.evidence.iter().take(MOST_EVIDENCE).cloned().chain(findings.waits()).collect();
     let neighbour = findings.neighbour();
     let mut story = vec![Sentence::at(failure.event, failure.sentence(&|_| None))];
+    story.extend(sentence(&drawn.settings));
     story.extend(sentence(&drawn.cause).into_iter().chain(neighbour.as_ref().map(|it| it.change.clone())));
     let mut events = BTreeSet::from_iter(shown.iter().copied());
     events.extend(story.iter().chain(&evidence).filter_map(|sentence| sentence.event));

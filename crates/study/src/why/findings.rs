@@ -10,6 +10,7 @@ use super::outline::losses::Loss;
 use super::outline::waits::Wait;
 use super::record::request::{Outcome, Request};
 use super::record::{Fault, Input, Record};
+use super::settings::{lasting_change, unusual_settings};
 use super::story::{Conflict, Story};
 use super::telling::remarks::{awaited_text, loss_text, sums_text, waits_text};
 use super::telling::steps::{arrows, story_steps};
@@ -39,6 +40,8 @@ pub(super) struct Findings<'a> {
     /// The step in which a value in dispute is lost.
     loss: Option<(EventId, Loss<'a>)>,
     triggers: Triggers,
+    /// The unusual settings of the whole run, if the failure rests on them.
+    settings: Option<Bilingual>,
     /// The assumptions that a person has broken before the failure.
     breaches: Vec<Breach>,
 }
@@ -70,6 +73,7 @@ impl<'a> Findings<'a> {
             bug: None,
             loss: None,
             triggers: Triggers::default(),
+            settings: None,
             breaches: Vec::new(),
         };
         let is_wait = !is_served && (is_timing || failure.is_liveness || !findings.requests.is_empty());
@@ -161,6 +165,7 @@ impl<'a> Findings<'a> {
     fn add_triggers(&mut self, is_timing: bool) {
         let until = self.failure.horizon(self.session, is_timing);
         self.triggers = Search::new(self.session, self.failure, &self.outline, until).run();
+        self.settings = unusual_settings(self.session, self.failure, until);
         let record = self.outline.record;
         for fault in self.triggers.faults.iter().filter_map(|event| record.fault(*event)) {
             self.outline.add_fault(fault);
@@ -226,6 +231,7 @@ impl<'a> Findings<'a> {
         let culprit = bug.map(|bug| bug.what.localise()).or_else(|| self.broken_assumptions());
         Story {
             name: failure.name.to_owned(),
+            settings: self.settings_text(),
             contradiction: failure.sentence(&|event| self.step_of_fact(event)),
             conflicts,
             bug: bug.map(|bug| bug.name.to_owned()),
@@ -235,6 +241,13 @@ impl<'a> Findings<'a> {
             origin: decisive.map(|(_, text)| text).unwrap_or_default(),
             trigger: self.triggers.text(outline).unwrap_or_default(),
             left_out: self.left_out(),
+        }
+    }
+
+    fn settings_text(&self) -> Bilingual {
+        match (self.settings.clone(), lasting_change(&self.outline, &self.triggers.faults)) {
+            (Some(first), Some(second)) => told!([first, second], "{first} {second}", "{first}{second}"),
+            (first, second) => first.or(second).unwrap_or_default(),
         }
     }
 

@@ -32,6 +32,8 @@ mod outline;
 mod passages;
 mod record;
 mod recorder;
+mod renumbering;
+mod settings;
 mod step;
 pub(crate) mod story;
 mod telling;

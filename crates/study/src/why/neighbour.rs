@@ -8,6 +8,7 @@ use super::outline::Outline;
 use super::outline::steps::Importance;
 use super::record::request::Outcome;
 use super::record::{Fault, Input};
+use super::renumbering::Renumbering;
 use super::text::Sentence;
 use crate::flaws::flaws;
 use crate::sweep::work;
@@ -28,6 +29,8 @@ use std::ops::Range;
 
 /// The replays may take so much [work]: about a second.
 const BUDGET: u64 = 400_000;
+/// A changed run is played so often at most, until its interventions hit their messages.
+const MOST_ATTEMPTS: usize = 8;
 
 /// A run that differs from a failing one by one small change, and holds.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -157,6 +160,15 @@ impl Edit {
     }
 }
 
+/// How a changed run ends that does not have the failure.
+pub(super) fn result_text(has_other_flaws: bool) -> Bilingual {
+    if has_other_flaws {
+        told!("this failure does not happen", "这个故障就不会出现")
+    } else {
+        told!("the run holds", "这次运行就不会出错")
+    }
+}
+
 impl Triggers {
     /// The numbers of the steps that are triggers.
     pub fn steps(&self, outline: &Outline) -> BTreeSet<usize> {
@@ -165,11 +177,7 @@ impl Triggers {
     }
 
     pub fn text(&self, outline: &Outline) -> Option<Bilingual> {
-        let result = if self.has_other_flaws {
-            told!("this failure does not happen", "这个故障就不会出现")
-        } else {
-            told!("the run holds", "这次运行就不会出错")
-        };
+        let result = result_text(self.has_other_flaws);
         if self.faults.len() > 1 {
             let numbers: Vec<String> = self.steps(outline).iter().map(usize::to_string).collect();
             let noun = if numbers.len() > 1 { "steps" } else { "step" };
@@ -229,7 +237,7 @@ impl<'a> Search<'a> {
             found.has_untried |= self.is_spent();
             let edit = Edit::Without(fault.event);
             let Some(trial) = self.play(edit) else { continue };
-            if trial.fails || self.spares_another(fault, &*trial.session) {
+            if trial.fails {
                 continue;
             }
             found.faults.push(fault.event);
@@ -239,21 +247,6 @@ impl<'a> Search<'a> {
                 found.neighbour = self.link(&trial).map(|link| (edit, link));
             }
         }
-    }
-
-    /// Whether a later fault misses its message in a run without this one, because that message has another number there.
-    fn spares_another(&self, removed: &Fault, other: &dyn Session) -> bool {
-        let later = self.outline.record.faults.iter().filter(|it| it.event > removed.event && !it.is_move);
-        let identity = |mail: &MessageRow| (mail.name.from, mail.name.to, mail.tag.name, mail.sent);
-        for hit in later.filter_map(|fault| self.session.trace().message(fault.message?)) {
-            let all = other.trace().messages_in(0..other.trace().sent());
-            let names: Vec<_> =
-                all.filter(|(_, mail)| identity(mail) == identity(hit)).map(|(_, mail)| mail.name).collect();
-            if !names.is_empty() && !names.contains(&hit.name) {
-                return true;
-            }
-        }
-        false
     }
 
     fn losses_and_races(&self) -> Vec<Edit> {
@@ -336,12 +329,37 @@ impl<'a> Search<'a> {
                 )
             }
         };
-        let (scenario, original) = self.split(removed);
-        let kept = original.iter().filter(|it| Some(*it) != removed).cloned();
-        let mut session = start(open_to_judge(scenario).ok()?, &in_order(kept.chain(added).collect()))?;
-        let fails = self.failure.recurs(&mut *session, self.until);
-        self.spent += work(&*session);
-        Some(Trial { session, original, fails: fails? })
+        self.play_with(removed, &added)
+    }
+
+    /// Plays the run without one intervention, and with some others. Those that stay must hit the messages that they did.
+    fn play_with(&mut self, removed: Option<&Planned<Tree>>, added: &[Planned<Tree>]) -> Option<Trial> {
+        let failing = self.session;
+        let all = failing.scenario().timeline.iter().chain(failing.interventions());
+        let names: BTreeSet<MsgName> =
+            all.filter(|it| Some(*it) != removed).filter_map(|it| it.what.message()).collect();
+        let mut renumbering = Renumbering::default();
+        for _ in 0..MOST_ATTEMPTS {
+            let (scenario, original) = self.split(&|it| Some(it) == removed || renumbering.affects(it));
+            let kept = original.iter().filter(|it| Some(*it) != removed).map(|it| renumbering.apply(it));
+            let deeds = in_order(kept.chain(added.iter().cloned()).collect());
+            let mut session = start(open_to_judge(scenario).ok()?, &deeds)?;
+            let fails = self.failure.recurs(&mut *session, self.until);
+            self.spent += work(&*session);
+            if fails? {
+                return Some(Trial { session, original, fails: true });
+            }
+            // Only the replay shows the numbers. With the right ones it goes on differently, which can change later ones.
+            let seen = Renumbering::of(&names, failing.trace(), session.trace());
+            if seen == renumbering {
+                return Some(Trial { session, original, fails: false });
+            }
+            if self.is_spent() {
+                break;
+            }
+            renumbering = seen;
+        }
+        None
     }
 
     /// The link to a run that holds, with the failing run as its first branch.
@@ -383,10 +401,10 @@ impl<'a> Search<'a> {
 
     /// The run as a scenario and interventions. Branches share their scenario, so an entry that is to change leaves the
     /// timeline, with the others of its moment.
-    fn split(&self, entry: Option<&Planned<Tree>>) -> (Scenario, Vec<Planned<Tree>>) {
+    fn split(&self, changes: &dyn Fn(&Planned<Tree>) -> bool) -> (Scenario, Vec<Planned<Tree>>) {
         let mut scenario = Scenario { expect: Vec::new(), ..self.session.scenario().clone() };
-        let when = entry.filter(|entry| scenario.timeline.contains(entry)).map(|entry| entry.when);
-        let moved = scenario.timeline.extract_if(.., |it| Some(it.when) == when);
+        let moments: Vec<Moment> = scenario.timeline.iter().filter(|it| changes(it)).map(|it| it.when).collect();
+        let moved = scenario.timeline.extract_if(.., |it| moments.contains(&it.when));
         let deeds = in_order(moved.chain(self.session.interventions().iter().cloned()).collect());
         (scenario, deeds)
     }
@@ -438,6 +456,6 @@ fn opened(network: &Network, MsgName { from, to, .. }: MsgName, moment: Range<Ti
     pairs.into_iter().flat_map(|[open, close]| [planned(moment.start, open), planned(moment.end, close)]).collect()
 }
 
-fn start(mut session: Box<dyn Session>, deeds: &[Planned<Tree>]) -> Option<Box<dyn Session>> {
+pub(super) fn start(mut session: Box<dyn Session>, deeds: &[Planned<Tree>]) -> Option<Box<dyn Session>> {
     session.plan(deeds).ok().map(|()| session)
 }

@@ -12,6 +12,9 @@ use std::ops::Range;
 pub struct Story {
     /// The name of the invariant or the model, for the small print.
     pub name: String,
+    /// The unusual network or disks that the failure rests on. It comes first, because it may be the whole cause.
+    #[serde(default, with = "Sides")]
+    pub settings: Bilingual,
     /// What is wrong, in one sentence.
     #[serde(with = "Sides")]
     pub contradiction: Bilingual,

@@ -116,8 +116,8 @@ pub(super) enum Oddity {
     Duplicate,
     /// Its receiver has crashed since it was sent.
     AfterCrash,
-    /// A newer one from its sender has arrived.
-    Overtaken,
+    /// This message has arrived, which its sender sent later.
+    Overtaken(MsgId),
 }
 
 /// An event, and the index of one of its changes.
@@ -247,7 +247,9 @@ impl Record {
                     return Some((Oddity::Duplicate, earlier));
                 }
                 Input::Message(other) if self[other].from == message.from && message.reply_to.is_none() => {
-                    found = found.or((self[other].sender > Some(sent)).then_some((Oddity::Overtaken, earlier)));
+                    // A copy is as old as its original.
+                    let is_later = self[self.original(other)].sender > Some(sent);
+                    found = found.or(is_later.then_some((Oddity::Overtaken(other), earlier)));
                 }
                 Input::Fault(index) if self.faults[index].is_crash() => found = Some((Oddity::AfterCrash, earlier)),
                 _ => {}

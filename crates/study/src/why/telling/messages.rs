@@ -113,8 +113,17 @@ pub(in crate::why) fn oddity(
             told!([it], " (a duplicate: it came in {it}, too)", "（重复的消息：{it}已收到过）")
         }
         Some((Oddity::AfterCrash, it)) => told!([it], " (sent before the crash of {it})", "（发于{it}的崩溃之前）"),
-        Some((Oddity::Overtaken, it)) => {
-            told!([it], " (late: a newer one came in {it})", "（迟到：{it}已收到更新的消息）")
+        Some((Oddity::Overtaken(other), it)) => {
+            let kind = &record[other].kind;
+            if record.received(event).is_some_and(|message| message.kind == *kind) {
+                told!([it], " (late: a newer one came in {it})", "（迟到：{it}已收到更新的消息）")
+            } else {
+                told!(
+                    [it],
+                    " (late: `{kind}` was sent after it, but came in {it})",
+                    "（迟到：{it}已收到比它晚发出的 `{kind}`）"
+                )
+            }
         }
         None => same(""),
     }

@@ -52,6 +52,7 @@ pub(crate) fn story(app: &App) -> Html {
         None => language.pick(word::one_broken(name)),
     };
     let cause = sequence.map(|it| it.say(&it.story.cause)).filter(|cause| !cause.is_empty());
+    let settings = sequence.map(|it| it.say(&it.story.settings)).filter(|settings| !settings.is_empty());
     // Alone, the bug's sentence would read as a rule of the protocol.
     let has_bug = why.story().is_some_and(|story| story.bug.is_some());
     let (sign, play) = if why.autoplay.is_some() { (Icon::Pause, STOP) } else { (Icon::Play, PLAY) };
@@ -69,6 +70,7 @@ pub(crate) fn story(app: &App) -> Html {
             data-why="violation" data-lanes={lanes} data-prefers-figure={state.ui.prefers_figure.then_some("")} data-busy={why.works().to_string()}>
             <div class="story-banner" data-alarm={name}>
                 <div class="story-said" role="alert">
+                    if let Some(settings) = settings { <p class="story-settings">{ settings }</p> }
                     <h2>{ title }</h2>
                     if why.worded_violation.is_none() { <code class="large-only">{ for sequence.map(Sequence::values) }</code> }
                     { for assumptions::excuse(app) }
