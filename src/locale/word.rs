@@ -564,7 +564,9 @@ pub(crate) const HUNT_NO_LIMIT: Words = words("no limit", "不限");
 pub(crate) const HUNT_NOTHING: Words = words("Nothing found so far. Other runs may still break a promise.", "目前没有发现。其他运行仍可能违背承诺。");
 pub(crate) fn hunt_covered(statement: Bilingual) -> Bilingual { told!([statement], "Nothing found so far. {statement}", "目前没有发现。{statement}") }
 pub(crate) const HUNT_POINT: Words = words("A point is an event in which a node does something for the first time.", "点是指节点第一次做某件事的事件。");
-pub(crate) fn hunt_without_verdict(count: impl Display) -> Bilingual { told!("Runs that ended without a verdict: {count}.", "没有得出结论就结束的运行：{count} 次。") }
+pub(crate) fn hunt_not_green(reason: Bilingual) -> Bilingual { told!([reason], "Unknown so far, because {reason}.", "目前尚无定论，因为{reason}。") }
+pub(crate) fn hunt_without_verdict(reason: Bilingual, count: impl Display) -> Bilingual { told!([reason], "Runs without a verdict, because {reason}: {count}.", "因为{reason}而没有结论的运行：{count} 次。") }
+pub(crate) const HUNT_OPEN_FIRST: Words = words("Open that run", "打开这次运行");
 pub(crate) const HUNT_FIRST_REASON: Words = words("The first:", "第一次的原因：");
 pub(crate) const HUNT_ALL_RAN: Words = words("Every line of the protocol ran.", "协议的每一行都执行过。");
 pub(crate) fn hunt_never_ran(lines: impl Display) -> Bilingual { told!("Lines that never ran: {lines}", "从未执行的行：{lines}") }

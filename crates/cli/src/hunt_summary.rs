@@ -3,7 +3,9 @@
 use crate::args::Part;
 use crate::{ExitStatus, never_ran};
 use netsplit_explore::hunt::Covered;
-use netsplit_explore::internal::{NeededFaults, NeverRepeated, sightings, why_not_green};
+use netsplit_explore::internal::{
+    NeededFaults, NeverRepeated, NotGreen, runs_without_verdict, sightings, why_not_green,
+};
 use netsplit_scenario::{Scenario, check, gallery};
 use netsplit_study::internal::shrinking_gave_up;
 use netsplit_text::{Localise, line};
@@ -72,9 +74,8 @@ impl Summary {
         }
         let Summary { runs, walks, events, covered, seconds, finds, .. } = self;
         let Covered { without_verdict, first_without_verdict, .. } = covered;
-        // "Nothing found" would read as good news.
-        let is_unknown = finds.is_empty() && *walks == 0 && *runs > 0 && without_verdict >= runs;
-        if finds.is_empty() && !is_unknown {
+        let not_green = self.not_green();
+        if finds.is_empty() && (*walks > 0 || without_verdict < runs) {
             self.scenario.iter().try_for_each(|scenario| never_ran::tell(scenario, covered, out))?;
             covered.points.statement().iter().try_for_each(|statement| writeln!(out, "{}", statement.en))?;
             self.never_repeated().iter().try_for_each(|it| writeln!(out, "{}", it.localise().en))?;
@@ -83,19 +84,32 @@ impl Summary {
         for (bug, name) in self.missed_bugs() {
             writeln!(out, "a scenario shows the bug {bug}: netsplit run {name}")?;
         }
+        for group in runs_without_verdict(covered) {
+            let noun = if group.runs == 1 { "run has" } else { "runs have" };
+            writeln!(out, "{} {noun} no verdict, because {}", group.runs, group.reason.localise().en)?;
+            writeln!(out, "  the first: {}", line(&group.text))?;
+            if let Some(link) = &group.link {
+                writeln!(out, "  {}", line(link))?;
+            }
+        }
         let walks = if *walks > 0 { format!("{walks} random orders of events, ") } else { String::new() };
         let each: Vec<String> = finds.iter().map(|(what, times)| format!("{what} in {times}")).collect();
-        let (found, joint) = if is_unknown {
-            ("unknown".to_owned(), ", because all")
+        // "Nothing found" would read as good news.
+        let found = if !not_green.is_empty() {
+            let reasons: Vec<String> = not_green.iter().map(|reason| reason.localise().en).collect();
+            format!("unknown, because {}", reasons.join(", and "))
         } else if finds.is_empty() {
-            ("nothing found".to_owned(), ", but")
+            "nothing found".to_owned()
         } else {
-            (each.join(", "), ";")
+            each.join(", ")
         };
         let noun = if *runs == 1 { "run" } else { "runs" };
         write!(out, "{runs} {noun}, {walks}{events} events in all, {seconds:.1} s: {}", line(&found))?;
         if *without_verdict > 0 {
-            write!(out, "{joint} {without_verdict} of the runs ended without a verdict")?;
+            if !not_green.iter().any(|reason| matches!(reason, NotGreen::MostlyWithoutVerdict { .. })) {
+                let joint = if finds.is_empty() && not_green.is_empty() { ", but" } else { ";" };
+                write!(out, "{joint} {without_verdict} of the runs ended without a verdict")?;
+            }
             first_without_verdict.iter().try_for_each(|reason| write!(out, ": {}", line(reason)))?;
         }
         if self.is_unfinished && finds.is_empty() {
@@ -106,6 +120,14 @@ impl Summary {
 
     fn never_repeated(&self) -> Option<NeverRepeated> {
         NeverRepeated::of(self.scenario.as_ref()?)
+    }
+
+    /// Why the hunt is not green, although it has found nothing. A hunt for a condition is judged by its finds alone.
+    fn not_green(&self) -> Vec<NotGreen> {
+        if !self.finds.is_empty() || self.condition.is_some() {
+            return Vec::new();
+        }
+        why_not_green(self.scenario.as_ref(), &self.covered, self.runs)
     }
 
     /// If no broken promise was found: the known bugs that are switched on, each with a scenario of the gallery that shows it.
@@ -131,6 +153,8 @@ impl Summary {
             "sometimes": sightings(covered),
             "at-limit": covered.at_limit,
             "without-verdict": covered.without_verdict, "without-verdict-reason": covered.first_without_verdict,
+            "without-verdict-by-reason": runs_without_verdict(covered),
+            "not-green": self.not_green().iter().map(NotGreen::name).collect::<Vec<_>>(),
         });
         if let Some(scenario) = &self.scenario {
             totals["reached"] = json!({ "lines": covered.lines, "branches": covered.branches });
@@ -144,8 +168,7 @@ impl Summary {
     /// A broken promise is bad news; a condition is what was wanted. Where parts are missing, nobody knows that no promise is broken.
     pub fn verdict(&self) -> ExitStatus {
         let found = !self.finds.is_empty();
-        let is_green = why_not_green(self.scenario.as_ref(), &self.covered, self.runs).is_empty();
-        let is_whole = self.part.is_some() && is_green && !self.is_unfinished;
+        let is_whole = self.part.is_some() && self.not_green().is_empty() && !self.is_unfinished;
         let well = if self.condition.is_some() { found } else { !found && is_whole };
         if well { ExitStatus::Well } else { ExitStatus::Violated }
     }

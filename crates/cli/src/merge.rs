@@ -5,7 +5,7 @@ use crate::hunt_summary::{Summary, tell};
 use crate::input::{self, InputError};
 use crate::{CommandError, ExitStatus, find_file, remark};
 use netsplit_explore::hunt::Covered;
-use netsplit_explore::internal::add_sightings;
+use netsplit_explore::internal::{RunsWithoutVerdict, add_runs_without_verdict, add_sightings};
 use netsplit_scenario::link::decode;
 use netsplit_scenario::program;
 use serde_json::Value;
@@ -168,5 +168,10 @@ fn covered(totals: &Value) -> Covered {
     let runs = |key: &str| totals[key].as_u64().unwrap_or_default().min(u32::MAX.into());
     (covered.without_verdict, covered.at_limit) = (runs("without-verdict"), runs("at-limit"));
     covered.first_without_verdict = totals["without-verdict-reason"].as_str().map(str::to_owned);
+    let by_reason: Vec<RunsWithoutVerdict> =
+        serde_json::from_value(totals["without-verdict-by-reason"].clone()).unwrap_or_default();
+    for runs in &by_reason {
+        add_runs_without_verdict(&mut covered, runs);
+    }
     covered
 }

@@ -7,8 +7,8 @@ use crate::{CommandError, ExitStatus, find_file, mended, misses, remark, saved_f
 use netsplit_scenario::branches::Branches;
 use netsplit_scenario::check::check;
 use netsplit_scenario::internal::NO_MISTAKES;
-use netsplit_scenario::{Cursor, Link, Progress, Scenario, Session, View, file, link as codec, script};
 use netsplit_scenario::internal::sometimes::{self, Sometimes};
+use netsplit_scenario::{Cursor, Link, Progress, Scenario, Session, View, file, link as codec, script};
 use netsplit_sim::{EventId, Time};
 use netsplit_study::flaws::{Flaw, unfinished};
 use netsplit_study::internal::{Bodies, Conclusion, is_taken_over, tell_run};

@@ -21,6 +21,9 @@ pub mod internal {
     pub use crate::hunt::known_bug::{BugReport, hunt_bug, scenario_of_bug, without_bug};
     pub use crate::hunt::needed_faults::NeededFaults;
     pub use crate::hunt::never_repeated::NeverRepeated;
+    pub use crate::hunt::no_verdict::{
+        NoVerdictReason, RunsWithoutVerdict, add_runs_without_verdict, runs_without_verdict,
+    };
     pub use crate::hunt::not_green::{NotGreen, why_not_green};
     pub use crate::hunt::sightings::Sightings;
 

@@ -27,6 +27,7 @@
 #![deny(clippy::float_arithmetic)]
 
 mod address;
+mod again;
 mod answer;
 mod body;
 mod choices;
@@ -65,10 +66,11 @@ pub use statistics::{Quantiles, Statistics, Traffic};
 /// For Netsplit's own crates. It may change in any release.
 #[doc(hidden)]
 pub mod internal {
+    pub use crate::again::Repeater;
     pub use crate::choices::{workload_choices, workload_name};
     pub use crate::flood::Repeats;
-    pub use crate::judge::{BUDGET, finding, is_too_hard, judge_excusing_outages};
+    pub use crate::judge::{BUDGET, Missing, finding, is_too_hard, judge_excusing_outages, missing};
     pub use crate::op::as_received;
     pub use crate::record::clause;
-    pub use crate::settings::MOST_NODES;
+    pub use crate::settings::{MOST_NODES, usual_timeout};
 }

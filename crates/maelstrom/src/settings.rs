@@ -74,6 +74,11 @@ pub struct Test {
     pub without_workload: bool,
 }
 
+/// How long a client waits for an operation other than a final poll.
+pub fn usual_timeout(test: &Test) -> u64 {
+    test.usual_timeout()
+}
+
 impl Test {
     /// A test with Maelstrom's defaults.
     pub fn new(workload: Workload) -> Test {

@@ -1,5 +1,6 @@
 //! The settings of the protocol: the program, and Maelstrom's test.
 
+use crate::checks::answering::MustAnswer;
 use crate::deployment::{Checks, Rules};
 use crate::execution::digest::Digest;
 use crate::launch::{FIRST_REVISION, Launch, REVISION, disk_with};
@@ -66,6 +67,8 @@ pub struct Config {
     rules: Option<Rules>,
     elects_within: Option<Span>,
     serves_within: Option<Span>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) must_answer: Option<MustAnswer>,
     /// Each entry is `NAME=CONDITION`.
     pub(crate) invariants: Vec<String>,
     /// The same, for what must be true when the recovery is over.
@@ -126,6 +129,7 @@ impl Config {
             rules: None,
             elects_within: None,
             serves_within: None,
+            must_answer: None,
             invariants: Vec::new(),
             eventually: Vec::new(),
             sometimes: Vec::new(),
@@ -190,7 +194,8 @@ impl Config {
         test.steps = self.steps;
         test.latency = micros(self.mean_latency);
         test.repairs = self.repairs.iter().copied().map(micros).collect();
-        if test.period.is_some_and(|period| test.time_limit > period.saturating_mul(MOST_REQUESTS)) {
+        let requests_end = test.time_limit.min(test.requests_until.unwrap_or(u64::MAX));
+        if test.period.is_some_and(|period| requests_end > period.saturating_mul(MOST_REQUESTS)) {
             let words = words(
                 "rate times time-limit is more than {most} requests; lower one of them",
                 "rate 乘以 time-limit 超过 {most} 个请求；请调低其中之一",
@@ -210,6 +215,9 @@ impl Config {
                 "echo 和 unique-ids 的测试没有恢复期，而 `eventually` 在恢复期结束时判定。请使用工作负载 none",
             );
             return Err(Impossible::new("eventually", words));
+        }
+        if let Some(setting) = &self.must_answer {
+            setting.check(&test, &self.requests).map_err(|why| impossible("must-answer", why))?;
         }
         Ok(test)
     }

@@ -1,5 +1,6 @@
 //! What all processes of a run share: the program, the test, and which process has which address.
 
+use crate::checks::answering::AskTimes;
 use crate::execution::interpreter::Module;
 use crate::launch::Launch;
 use crate::own_invariant::OwnInvariant;
@@ -19,6 +20,8 @@ pub(crate) struct Deployment {
     pub test: Test,
     pub services: Vec<ServiceKind>,
     pub checks: Checks,
+    /// When the nodes are asked after the test, if it has the setting `must-answer`.
+    pub must_answer: Option<AskTimes>,
     /// The conditions of the user's own.
     pub invariants: Vec<OwnInvariant>,
     /// The most instructions of all nodes together.

@@ -11,6 +11,7 @@ use crate::processes::{client::Client, node::Node, service::Service};
 use crate::protocol::Program;
 use netsplit_common::any::AnyProtocol;
 use netsplit_common::impossible::within;
+use netsplit_common::shared::answers::EVERY_REQUEST;
 use netsplit_common::{About, Bugs, Cast, Entry, Impossible, Words, words};
 use netsplit_maelstrom::ServiceKind;
 use netsplit_sim::Seat;
@@ -38,7 +39,11 @@ impl Entry for Program {
                 words("name the program's file: program = \"node.wasm\"", "请写明程序文件：program = \"node.wasm\"");
             return Err(Impossible::new("program", words));
         }
-        about::of(&config.test(1, 1)?, &checks::invariants(config.checks()), config)
+        let mut checked = checks::invariants(config.checks());
+        if config.must_answer.is_some() {
+            checked.push(&EVERY_REQUEST);
+        }
+        about::of(&config.test(1, 1)?, &checked, config)
     }
 
     fn processes(
@@ -68,6 +73,7 @@ impl Entry for Program {
             limits,
             launch: config.launch()?,
             has_power_cuts: config.power_cuts,
+            must_answer: config.must_answer.as_ref().map(|it| it.times(&test)),
             test,
             services,
             checks,

@@ -1,5 +1,6 @@
 //! Looks at the processes of a world whose types are erased.
 
+use crate::checks::answering::everything_works;
 use crate::crash::Effect;
 use crate::deployment::Rules;
 use crate::protocol::{Program, View};
@@ -34,6 +35,11 @@ pub fn has_power_cuts(world: &dyn AnyWorld, node: NodeId) -> bool {
 /// Whether this is a client that waits for an answer.
 pub fn is_waiting(world: &dyn AnyWorld, client: NodeId) -> bool {
     view(world, client).is_some_and(|it| it.is_waiting)
+}
+
+/// Whether every process of a test is up, and no link is cut or loses messages.
+pub fn has_no_fault(world: &dyn AnyWorld) -> bool {
+    world.typed().and_then(|it| it.downcast_ref::<World<Program>>()).is_some_and(everything_works)
 }
 
 /// The digests of the name and the value of each field that a running node shows. Its files count as one more.

@@ -6,6 +6,7 @@
 
 use crate::about::KEEPS_RUNNING;
 use crate::activity::Activity;
+use crate::checks::answering::AnswerWatch;
 use crate::checks::{self, Unshown, Watches};
 use crate::crash::{Loss, loss_at};
 use crate::deployment::Deployment;
@@ -88,6 +89,7 @@ pub(crate) struct Judge {
     activity: Activity,
     flood: FloodWatch,
     watches: Watches,
+    answering: AnswerWatch,
     lacking: Lacking,
     not_given: NotGiven,
     lacks_service: bool,
@@ -131,6 +133,7 @@ pub fn summary(recording: &dyn AnyRecording) -> Option<Summary> {
     };
     report.findings.extend(judge.watches.findings(deployment));
     report.remarks.extend(judge.watches.own.remarks(deployment));
+    report.findings.extend(judge.answering.finding());
     if !deployment.is_lab {
         report.remarks.extend(judge.not_given.remarks());
     }
@@ -147,7 +150,7 @@ pub fn summary(recording: &dyn AnyRecording) -> Option<Summary> {
         report,
         statistics,
         stopped,
-        is_complete: judge.result.is_some(),
+        is_complete: judge.result.is_some() && !judge.answering.is_open(deployment),
         has_doubt: doubt(recording).is_some(),
     })
 }
@@ -271,6 +274,11 @@ impl Monitor<Program> for Judge {
             } else if deployment.test.thorough && self.answers > answers && self.answers.is_power_of_two() {
                 self.judge_so_far(&deployment, scene);
             }
+        }
+        if let Some(deployment) = &self.deployment
+            && self.stopped.is_empty()
+        {
+            self.unreported.extend(self.answering.after(deployment, scene));
         }
         let Some(mut violation) = self.unreported.pop() else { return Ok(()) };
         // A stop's evidence begins with its reason, and any other ends with it.

@@ -61,6 +61,7 @@ pub mod internal {
     pub use crate::about::line_prints;
     pub use crate::activity::Activity;
     pub use crate::checks::Unshown;
+    pub use crate::checks::answering::{AskTimes, LONGEST_WAIT, MustAnswer, unanswered};
     pub use crate::checks::checked_fields;
     pub use crate::config::millionths;
     pub use crate::crash::{Effect, Loss};
@@ -69,7 +70,7 @@ pub mod internal {
     pub use crate::execution::tracing::code::{
         Call, CallKind, EventCode, Guard, Handler, HandlerKind, TimerName, VariableChange,
     };
-    pub use crate::inspect::{has_power_cuts, is_waiting, latest_effects, replica, shows_log, variables};
+    pub use crate::inspect::{has_no_fault, has_power_cuts, is_waiting, latest_effects, replica, shows_log, variables};
     pub use crate::judge::{activity, blamed_index, doubt, lacking_names, lacks_service, loss_in, unserved};
     pub use crate::judge::{invariant_fields, is_liveness, seen, unshown};
     pub use crate::launch::{FIRST_REVISION, REVISION};

@@ -62,7 +62,9 @@ pub mod internal {
     pub use crate::expectation::{expectation_text, model_in_sentence, model_title};
     pub use crate::program::additions::Additions;
     pub use crate::program::kills::{unusual_crash, with_crash_modes};
+    pub use crate::program::must_answer::with_must_answer;
     pub use crate::program::options::with_checks;
+    pub use crate::program_test::must_answer_of;
     pub use crate::sandbox::{SANDBOX, get_ready, is_sandbox, is_unplayed_sandbox, sandbox_like, sandbox_name};
     pub use capabilities::{Capabilities, LOG};
     pub use netsplit_protocols::script::internal::{

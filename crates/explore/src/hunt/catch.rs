@@ -1,6 +1,7 @@
 //! The run that a hunt found, and how it is shrunk.
 
 use super::needed_faults::NeededFaults;
+use super::silence::shrink_with_short_wait;
 use netsplit_query::{Mistake, Query};
 use netsplit_scenario::branches::Branches;
 use netsplit_scenario::internal::Capabilities;
@@ -117,7 +118,13 @@ impl Catch {
         };
         let scope = Scope { searched: Some(base), allowance, ..Scope::default() };
         let mut scenario = match &self.flaw {
-            Some(flaw) => shrink_within(whole, flaw, Scope { removes_nodes: true, ..scope }, progress),
+            Some(flaw) => {
+                let mut shrink = |run| shrink_within(run, flaw, Scope { removes_nodes: true, ..scope }, progress);
+                let fails = |run: &Scenario| {
+                    open_to_judge(run.clone()).is_ok_and(|mut session| self.shows_at(&mut *session).is_some())
+                };
+                shrink_with_short_wait(&whole, &fails, &mut shrink).unwrap_or_else(|| shrink(whole))
+            }
             None => smallest_within(whole, true, scope, &mut replay, progress),
         };
         if gave_up && self.flaw.is_none() {

@@ -2,6 +2,7 @@
 
 use super::PointCoverage;
 use super::fault_rule::Trigger;
+use super::no_verdict::{RunsWithoutVerdict, add_runs_without_verdict};
 use super::sightings::Sightings;
 use netsplit_protocols::About;
 use netsplit_sim::{Face, Prominence, Trace};
@@ -12,7 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Covered {
-    /// So many runs ended without a verdict: at a limit, or because their history was too hard to judge.
+    /// So many runs ended without a verdict: at a limit, or because their history was too little or too hard to judge.
     pub without_verdict: u64,
     /// Why the first of them did, in English.
     pub first_without_verdict: Option<String>,
@@ -27,6 +28,9 @@ pub struct Covered {
     /// How many faults were tried at the points of a run.
     #[serde(default)]
     pub points: PointCoverage,
+    /// The runs without a verdict, the most frequent reason first.
+    #[serde(default)]
+    pub(super) by_reason: Vec<RunsWithoutVerdict>,
 }
 
 impl Covered {
@@ -35,6 +39,9 @@ impl Covered {
         self.without_verdict += other.without_verdict;
         self.at_limit += other.at_limit;
         self.first_without_verdict = self.first_without_verdict.take().or_else(|| other.first_without_verdict.clone());
+        for runs in &other.by_reason {
+            add_runs_without_verdict(self, runs);
+        }
         self.lines.extend(&other.lines);
         self.branches.extend(&other.branches);
         self.points.add(&other.points);

@@ -36,11 +36,14 @@ pub(crate) mod known_bug;
 pub(crate) mod needed_faults;
 mod network_profile;
 pub(crate) mod never_repeated;
+pub(crate) mod no_verdict;
 pub(crate) mod not_green;
 mod novelty;
 mod points;
 mod program;
+mod second_look;
 pub(crate) mod sightings;
+mod silence;
 mod strategy;
 mod timing;
 mod transitions;
@@ -59,14 +62,16 @@ pub use points::{PointCoverage, RunCount};
 use crate::space::{MOST_NODES, Walker, any_requests};
 use coverage::Coverage;
 use netsplit_protocols::About;
-use netsplit_scenario::internal::Capabilities;
+use netsplit_scenario::internal::{Capabilities, must_answer_of, with_must_answer};
 use netsplit_scenario::script::Design;
 use netsplit_scenario::{Scenario, Session, Tree, Unplayable, check::check, locals, names, open_to_judge};
 use netsplit_sim::digest::digest;
 use netsplit_sim::{EventId, Planned, Span, Time};
 use netsplit_study::flaws::{Flaw, flaws};
 use netsplit_study::sweep::{Allowance, Draw};
+use no_verdict::{NoVerdict, NoVerdictReason};
 use points::PointSearch;
+use second_look::SecondLooks;
 use sightings::Sightings;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -80,6 +85,8 @@ pub struct Hunter {
     pub done: Tally,
     about: &'static About,
     base: Scenario,
+    /// The scenario as it was given, if it has `must-answer`. Only the first run plays that long wait.
+    written: Option<Scenario>,
     wanted: Option<Wanted>,
     /// What may go wrong in a run.
     allowance: Allowance,
@@ -94,6 +101,7 @@ pub struct Hunter {
     shares: Shares,
     points: PointSearch,
     transitions: TransitionSearch,
+    second_looks: SecondLooks,
     /// A program's times, once they are learned.
     timing: Option<Timing>,
     /// What is added to every seed that the hunt uses.
@@ -142,6 +150,8 @@ impl Hunter {
         let switch = hand_back(&base);
         let base = base.with_deeds(switch.as_slice());
         let about = check(&base)?;
+        let written = must_answer_of(&base).map(|_| base.clone());
+        let base = if written.is_some() { with_must_answer(base, None) } else { base };
         let is_test = Capabilities::of(&base).is_maelstrom_test;
         let mut hunt = Hunter {
             done: Tally::default(),
@@ -150,6 +160,7 @@ impl Hunter {
             allowance: Allowance::new(about, &base, None),
             sightings: Sightings::of(&base),
             base,
+            written,
             wanted,
             only: false,
             exam: None,
@@ -158,6 +169,7 @@ impl Hunter {
             shares: if is_test { Shares::of_program() } else { Shares::new() },
             points: PointSearch::new(part, of.max(1)),
             transitions: TransitionSearch::default(),
+            second_looks: SecondLooks::default(),
             timing: None,
             seed_offset: 0,
             work: 0,
@@ -263,7 +275,7 @@ impl Hunter {
         let is_first =
             if self.exam.is_some() { self.done.runs == 0 && turn.is_multiple_of(self.step) } else { turn == 0 };
         if is_first && (is_test || (self.only || self.points.is_exhaustive()) && self.wanted.is_none()) {
-            return self.as_written(self.base.clone(), draw, number);
+            return self.as_written(self.written.as_ref().unwrap_or(&self.base).clone(), draw, number);
         }
         if let Some(exam) = self.exam.clone() {
             return self.graded(&exam, draw, number);
@@ -364,32 +376,43 @@ impl Hunter {
     }
 
     /// The catch of a run, if it is one. The error says why nobody knows.
-    fn verdict(&self, number: u64, session: &dyn Session, matched: Option<EventId>) -> Result<Option<Catch>, String> {
+    fn verdict(
+        &self,
+        number: u64,
+        session: &dyn Session,
+        matched: Option<EventId>,
+    ) -> Result<Option<Catch>, NoVerdict> {
         let flaws = if self.wanted.is_some() { Vec::new() } else { flaws(session) };
         // The moves of a person may have left what the protocol tolerates.
         if !flaws.is_empty() && self.base.timeline.iter().any(|planned| Control::of(&planned.what).is_some()) {
             let conclusion = Conclusion::of(session);
             if conclusion.is_excused_by_move() {
-                return Err(
-                    "the run's own moves break an assumption of the protocol, which `netsplit run` names".to_owned()
-                );
+                let text = "the run's own moves break an assumption of the protocol, which `netsplit run` names";
+                return Err(NoVerdict { reason: NoVerdictReason::BrokenAssumption, text: text.to_owned() });
             }
         }
         let (failures, unknown): (Vec<_>, Vec<_>) = flaws.into_iter().map(|(_, it)| it).partition(Flaw::is_failure);
         if failures.is_empty() && matched.is_none() {
-            let limit = session.limit_reached().map(|limit| limit.en);
-            return limit.or(unknown.first().map(Flaw::to_string)).map_or(Ok(None), Err);
+            if let Some(limit) = session.limit_reached() {
+                return Err(NoVerdict { reason: NoVerdictReason::AtLimit, text: limit.en });
+            }
+            let Some(flaw) = unknown.first() else { return Ok(None) };
+            return Err(NoVerdict { reason: NoVerdictReason::of(session, flaw), text: flaw.to_string() });
         }
-        let mut scenario = session.scenario().clone().with_deeds(session.interventions());
-        // What is wrong from the start still needs a run of some length.
-        scenario.until = session.recorded_until().max(Time::ZERO + Span::millis(1));
         Ok(Some(Catch {
             number,
             flaw: failures.into_iter().next(),
-            scenario,
+            scenario: played(session),
             events: session.cursor().events,
             wanted: self.wanted.clone(),
             trunk: self.branches.then(|| self.base.clone()),
         }))
     }
+}
+
+/// A run as a scenario, with all that was done to it and as far as it was played.
+fn played(session: &dyn Session) -> Scenario {
+    let scenario = session.scenario().clone().with_deeds(session.interventions());
+    // What is wrong from the start still needs a run of some length.
+    Scenario { until: session.recorded_until().max(Time::ZERO + Span::millis(1)), ..scenario }
 }

@@ -70,11 +70,11 @@ impl Localise for NotGreen {
         match self {
             NotGreen::NoRuns => told!("no run was played", "没有进行任何运行"),
             NotGreen::MostlyWithoutVerdict { count, runs } if count >= runs => {
-                told!("no run has a verdict", "所有运行都没有结论")
+                told!("all runs ended without a verdict", "所有运行都没有结论")
             }
             NotGreen::MostlyWithoutVerdict { count, runs } => {
                 let (count, runs) = (grouped(*count), grouped(*runs));
-                told!("{count} of the {runs} runs have no verdict", "{runs} 次运行中有 {count} 次没有结论")
+                told!("{count} of the {runs} runs ended without a verdict", "{runs} 次运行中有 {count} 次没有结论")
             }
             NotGreen::NeverSeen { names } => {
                 let names =

@@ -18,6 +18,7 @@ use std::collections::BTreeSet;
 pub const USUAL_TIMEOUT: Span = Span::secs(1);
 /// The number of timeouts in a recovery. Some elections fail.
 const RECOVERY_TIMEOUTS: u64 = 4;
+const SHORTEST_GAP: Span = Span::millis(10);
 /// A longer timer is taken for housekeeping.
 const LONGEST_TIMER: Span = Span::secs(30);
 /// No test has faults for longer, because a run may last only an hour.
@@ -61,6 +62,11 @@ impl Timing {
     /// The time to serve again after all repairs that is nearest to the test's own. Nothing without an election.
     pub fn recovery(&self, own: Span) -> Option<Span> {
         Some(own.clamp(self.election?.scale(RECOVERY_TIMEOUTS, 1), self.longer_timeout().scale(RECOVERY_TIMEOUTS, 1)))
+    }
+
+    /// The time between two requests that should not overlap.
+    pub fn request_gap(&self) -> Span {
+        Span(self.answer.scale(2, 1).max(SHORTEST_GAP).0.next_multiple_of(Span::millis(1).0))
     }
 
     /// The number of events after which a stretch of this length is cut short.

@@ -1,9 +1,10 @@
 //! Plays the turns of each strategy.
 
 use super::attack::{Attack, ExamLoad, Phase, Tactic};
+use super::no_verdict::{NoVerdict, NoVerdictReason};
 use super::strategy::Theme;
 use super::walk_room::WALKED;
-use super::{Catch, FaultKind, Hunter, MOST_EVENTS, network_profile};
+use super::{Catch, FaultKind, Hunter, MOST_EVENTS, network_profile, played};
 use crate::space::Walker;
 use netsplit_query::Watch;
 use netsplit_scenario::internal::exam::recovery;
@@ -189,10 +190,8 @@ impl Hunter {
         let is_too_busy = attack.is_too_busy;
         let caught = self.judge(number, attack);
         if is_too_busy {
-            let covered = &mut self.coverage.covered;
-            (covered.without_verdict, covered.at_limit) = (covered.without_verdict + 1, covered.at_limit + 1);
-            let reason = format!("{MOST_EVENTS} events within seconds. Send fewer messages, or use longer timers");
-            covered.first_without_verdict.get_or_insert(reason);
+            let text = format!("{MOST_EVENTS} events within seconds. Send fewer messages, or use longer timers");
+            self.coverage.covered.count_without_verdict(NoVerdict { reason: NoVerdictReason::AtLimit, text }, None);
         }
         Ok(caught)
     }
@@ -312,19 +311,22 @@ impl Hunter {
         self.sightings.note(&*attack.session);
         self.count(&mut attack);
         self.done.runs += 1;
-        let Attack { session, matched, .. } = attack;
-        let (reason, is_at_limit) = match self.overload(&*session) {
-            Some(reason) => (reason, true),
-            None => match self.verdict(number, &*session, matched) {
-                Ok(catch) => return catch,
-                Err(reason) => (reason, session.limit_reached().is_some()),
-            },
+        let Attack { mut session, matched, .. } = attack;
+        let verdict = match self.overload(&*session) {
+            Some(text) => Err(NoVerdict { reason: NoVerdictReason::AtLimit, text }),
+            None => self.verdict(number, &*session, matched),
         };
-        let covered = &mut self.coverage.covered;
-        covered.without_verdict += 1;
-        covered.at_limit += u64::from(is_at_limit);
-        covered.first_without_verdict.get_or_insert(reason);
-        None
+        let doubt = match verdict {
+            Ok(Some(catch)) => return Some(catch),
+            Ok(None) => None,
+            Err(doubt) => Some(doubt),
+        };
+        // The second look plays on, so the run to open is taken before it.
+        let run = if doubt.is_some() && self.exam.is_none() { Some(played(&*session)) } else { None };
+        self.second_look(number, &mut *session, doubt).unwrap_or_else(|doubt| {
+            self.coverage.covered.count_without_verdict(doubt, run);
+            None
+        })
     }
 
     /// Names the limit of one event or node that a script has exceeded under a heavy load. That happens to a right script, too,

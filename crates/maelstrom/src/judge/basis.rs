@@ -1,5 +1,6 @@
 //! Says how much a verdict rests on, and whether that is too little.
 
+use super::finding::Missing;
 use super::keys::Keys;
 use crate::op::Op;
 use crate::outcome::Outcome;
@@ -71,13 +72,20 @@ pub fn describe(test: &Test, records: &[Record], keys: &Keys) -> Bilingual {
 }
 
 /// Why the history is too little for a verdict, if it is.
-pub fn lacking(test: &Test, records: &[Record], keys: &Keys, may_serve_little: bool) -> Option<Lack> {
-    never_served(records)
-        .filter(|_| !may_serve_little)
-        .or_else(|| unread(test, records))
-        .or_else(|| seldom_served(records).filter(|_| !may_serve_little))
-        .or_else(|| stopped_serving(test, records))
-        .or_else(|| Some(Lack::new(keys.unshared()?, None)))
+pub fn lacking(test: &Test, records: &[Record], keys: &Keys, may_serve_little: bool) -> Option<(Missing, Lack)> {
+    if !may_serve_little && let Some(lack) = never_served(records) {
+        return Some((Missing::Successes, lack));
+    }
+    if let Some(lack) = unread(test, records) {
+        return Some((Missing::FinalRead, lack));
+    }
+    if !may_serve_little && let Some(lack) = seldom_served(records) {
+        return Some((Missing::Successes, lack));
+    }
+    if let Some(lack) = stopped_serving(test, records) {
+        return Some((Missing::Service, lack));
+    }
+    Some((Missing::Sharing, Lack::new(keys.unshared()?, None)))
 }
 
 /// Adds how the first of some operations ended.

@@ -18,15 +18,35 @@ pub struct Finding {
     pub operations: Vec<usize>,
     /// Whether the verdict is unknown only because the checker could not decide it.
     pub(super) is_too_hard: bool,
+    /// What the history lacks for a verdict.
+    pub(super) missing: Option<Missing>,
+}
+
+/// What a history lacks for a verdict.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Missing {
+    /// Enough operations that succeeded.
+    Successes,
+    /// An answer to the final reads.
+    FinalRead,
+    /// Service at the end: a node is silent, or a kind of operation fails.
+    Service,
+    /// A read of what somebody else has written.
+    Sharing,
 }
 
 impl Finding {
     pub(super) fn kept(property: &'static str, sentence: Bilingual) -> Finding {
-        Finding { property, holds: Some(true), anomaly: None, sentence, operations: Vec::new(), is_too_hard: false }
+        let operations = Vec::new();
+        Finding { property, holds: Some(true), anomaly: None, sentence, operations, is_too_hard: false, missing: None }
     }
 
     pub(super) fn unknown(property: &'static str, sentence: Bilingual) -> Finding {
         Finding { holds: None, ..Finding::kept(property, sentence) }
+    }
+
+    pub(super) fn lacking(property: &'static str, missing: Missing, sentence: Bilingual) -> Finding {
+        Finding { missing: Some(missing), ..Finding::unknown(property, sentence) }
     }
 
     pub(super) fn too_hard(property: &'static str, sentence: Bilingual) -> Finding {
@@ -39,7 +59,7 @@ impl Finding {
         sentence: Bilingual,
         operations: Vec<usize>,
     ) -> Finding {
-        Finding { property, holds: Some(false), anomaly: Some(anomaly), sentence, operations, is_too_hard: false }
+        Finding { holds: Some(false), anomaly: Some(anomaly), operations, ..Finding::kept(property, sentence) }
     }
 }
 
@@ -51,6 +71,11 @@ pub fn finding(property: &'static str, holds: bool, sentence: Bilingual) -> Find
 /// Whether nothing has failed, but the checker has given up. That is no fault of the program.
 pub fn is_too_hard(report: &Report) -> bool {
     report.failure().is_none() && report.findings.iter().any(|finding| finding.is_too_hard)
+}
+
+/// What the history lacks, if that is why it has no verdict.
+pub fn missing(report: &Report) -> Option<Missing> {
+    report.findings.iter().find_map(|finding| finding.missing)
 }
 
 /// The verdicts on a history.

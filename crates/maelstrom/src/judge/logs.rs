@@ -1,6 +1,6 @@
 //! Judges what the checker of `kafka` leaves open: the ends of the logs, and the committed offsets.
 
-use super::finding::Finding;
+use super::finding::{Finding, Missing};
 use crate::choices::Workload;
 use crate::json;
 use crate::op::Op;
@@ -22,7 +22,7 @@ pub fn judge(property: &'static str, test: &Test, records: &[Record]) -> Option<
 }
 
 fn unanswered(property: &'static str) -> Finding {
-    Finding::unknown(property, told!("the final polls were not answered", "最终拉取没有得到响应"))
+    Finding::lacking(property, Missing::FinalRead, told!("the final polls were not answered", "最终拉取没有得到响应"))
 }
 
 /// The key, offset and message of everything that a successful poll returned.

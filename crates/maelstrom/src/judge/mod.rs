@@ -9,7 +9,7 @@ mod logs;
 mod promise;
 mod strict;
 
-pub use finding::{Finding, Report, finding, is_too_hard};
+pub use finding::{Finding, Missing, Report, finding, is_too_hard, missing};
 
 use crate::op::as_received;
 use crate::outcome::Outcome;
@@ -68,9 +68,10 @@ fn report(test: &Test, records: &[Record], budget: Budget, may_serve_little: boo
     let (mut promised, mut remarks) = promise::judge(test, records, budget);
     let keys = Keys::of(test, records);
     // A node that does next to nothing, or has stopped answering, breaks no promise, but must not pass.
-    if let Some(lack) = basis::lacking(test, records, &keys, may_serve_little).filter(|_| promised.holds != Some(false))
+    if let Some((missing, lack)) =
+        basis::lacking(test, records, &keys, may_serve_little).filter(|_| promised.holds != Some(false))
     {
-        promised = Finding::unknown(promised.property, lack.why);
+        promised = Finding::lacking(promised.property, missing, lack.why);
         promised.operations.extend(records.iter().position(|record| Some(record.invoked) == lack.example));
     }
     if promised.holds == Some(true) {

@@ -1,6 +1,6 @@
 //! Judges what the workload promises. `netsplit-check` does that for all workloads but `echo`.
 
-use super::finding::Finding;
+use super::finding::{Finding, Missing};
 use super::{calls, early_reads, logs, strict};
 use crate::choices::Workload;
 use crate::json;
@@ -39,7 +39,8 @@ pub fn judge(test: &Test, records: &[Record], budget: Budget) -> (Finding, Vec<B
     }
     // Without marked final reads, the checker would take each client's latest read for one.
     if promise == Promise::CONVERGENT && !records.iter().any(|record| record.op == Op::FinalRead && record.counts()) {
-        return (Finding::unknown(property, told!("no final read was made", "没有进行最终读取")), Vec::new());
+        let why = told!("no final read was made", "没有进行最终读取");
+        return (Finding::lacking(property, Missing::FinalRead, why), Vec::new());
     }
     let (history, places) = calls::history(test, records);
     let mut options = Options::new(budget);
@@ -68,7 +69,7 @@ pub fn judge(test: &Test, records: &[Record], budget: Budget) -> (Finding, Vec<B
             )
         }
         Ok(check::Finding::Verdict(Verdict::Unknown(why), _)) => Finding::too_hard(property, why.localise()),
-        Ok(check::Finding::NothingJudged(why)) => Finding::unknown(property, why),
+        Ok(check::Finding::NothingJudged(why)) => Finding::lacking(property, Missing::Successes, why),
         // Only a file can plan an operation of another workload.
         Ok(_) | Err(_) => {
             let name = test.workload.name();

@@ -1,6 +1,7 @@
 //! What a simulated test can judge beside its workload, after every event (docs/workloads.md, "Elections and Raft"). Clients see
 //! neither an election nor a partition, so no history could show these failures.
 
+pub(crate) mod answering;
 mod breach;
 mod calm;
 mod election;
@@ -15,6 +16,7 @@ use crate::protocol::Program;
 use breach::{Breach, Checked};
 use election::ElectionWatch;
 use netsplit_common::Invariant;
+use netsplit_common::shared::answers::EVERY_REQUEST;
 use netsplit_maelstrom::Finding;
 use netsplit_maelstrom::internal::finding;
 use netsplit_sim::{Bilingual, Evidence, Localise, Scene, Violation, told};
@@ -42,7 +44,7 @@ pub(crate) fn invariants(checks: Checks) -> Vec<&'static Invariant> {
 
 /// Whether an invariant demands that something happens in time.
 pub(crate) fn is_liveness(deployment: &Deployment, invariant: &str) -> bool {
-    [election::STABLE.name, serving::SERVES.name].contains(&invariant)
+    [election::STABLE.name, serving::SERVES.name, EVERY_REQUEST.name].contains(&invariant)
         || deployment.invariants.iter().any(|it| it.name == invariant && it.when == When::Eventually)
 }
 

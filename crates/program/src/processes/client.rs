@@ -52,7 +52,9 @@ impl Client {
 
     fn arm_check(deployment: &Deployment, cx: &mut Cx<Program>) {
         let (now, latest) = (Time::ZERO + cx.counted(), Time::ZERO + Span::micros(deployment.test.duration()));
-        if let Some(at) = [deployment.last_request() + SOON, latest].into_iter().find(|at| now + SOON <= *at) {
+        let last_verdict = deployment.must_answer.map(|times| times.verdict);
+        let mut checks = [deployment.last_request() + SOON, latest].into_iter().chain(last_verdict);
+        if let Some(at) = checks.find(|at| now + SOON <= *at) {
             arm(Timer::Check, at.since(now), cx);
         }
     }

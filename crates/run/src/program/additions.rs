@@ -78,6 +78,12 @@ impl Additions {
         RequestForm::read(dice.pick(&self.requests)?).ok()?.draw(nodes, dice).try_into().ok()
     }
 
+    /// The request of this name with random values.
+    pub fn draw_named(&self, name: &str, nodes: u32, dice: &mut Dice) -> Option<Tree> {
+        let mut forms = self.requests.iter().filter_map(|entry| RequestForm::read(entry).ok());
+        forms.find(|form| form.name == name)?.draw(nodes, dice).try_into().ok()
+    }
+
     /// The requests of a test, at random times and nodes. Beside a workload they are rare, like faults.
     pub(super) fn schedule(&self, test: &Test, seed: u64) -> Vec<Planned<Tree>> {
         let mut all = Vec::new();

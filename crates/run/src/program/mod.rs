@@ -4,6 +4,7 @@
 pub(crate) mod additions;
 pub(crate) mod held;
 pub(crate) mod kills;
+pub(crate) mod must_answer;
 pub(crate) mod nemesis;
 pub(crate) mod options;
 mod requests;

@@ -2,6 +2,7 @@
 //! change them here.
 
 use super::additions::Additions;
+use super::must_answer::last_requests;
 use super::nemesis::is_repair;
 use crate::fault_budget::{FaultBudget, FaultKind};
 use crate::model::Scenario;
@@ -22,7 +23,7 @@ pub fn usual_faults() -> FaultBudget {
 
 /// The requests that the test's clients make, with the final reads, and the user's own. Other protocols have none.
 pub(crate) fn scheduled(scenario: &Scenario) -> impl Iterator<Item = Planned<Tree>> + use<> {
-    with_own_requests(scenario, schedule(scenario)).into_iter()
+    with_own_requests(scenario, schedule(scenario)).into_iter().chain(last_requests(scenario))
 }
 
 /// Some requests of the clients together with the user's own, in the order of time.

@@ -67,7 +67,7 @@ pub(crate) fn show_find(app: &App, found: &FoundRun, name: &str) {
         state.retest.forget();
         state.retest.begun_with = None;
     });
-    if let Ok(find) = link_of(app, found)
+    if let Ok(find) = link_of(app, &found.link)
         && let Some(program) = digest(&find.scenario)
     {
         return app.change(|state| state.programs.after_link(program, find, Pending::ShowFind));
@@ -78,9 +78,25 @@ pub(crate) fn show_find(app: &App, found: &FoundRun, name: &str) {
     }
 }
 
-/// The link to a find. That of a script keeps its name and its task, and with them its drafts.
-fn link_of(app: &App, found: &FoundRun) -> Result<Link, ErrorMessage> {
-    let mut find = decode(&found.link)?;
+/// Ends the search, and opens a run that has no verdict. It takes the place of the current run, which can be undone.
+pub(crate) fn show_without_verdict(app: &App, link: &str) {
+    script::run_pending(app);
+    app.change(|state| state.hunt.stop());
+    let opened = link_of(app, link).and_then(|link| {
+        match digest(&link.scenario) {
+            Some(program) => app.change(|state| state.programs.after_link(program, link, Pending::ShowFind)),
+            None => edit::begin_anew(app, CurrentRun::follow(&link)?, false, None),
+        }
+        Ok(())
+    });
+    if let Err(reason) = opened {
+        app.show_error(Place::Intervention, reason);
+    }
+}
+
+/// Reads the link to a run of the hunt. That of a script keeps its name and its task, and with them its drafts.
+fn link_of(app: &App, link: &str) -> Result<Link, ErrorMessage> {
+    let mut find = decode(link)?;
     let state = app.state();
     let searched = state.run.session().scenario();
     if state.run.capabilities().can_edit_source {
@@ -92,7 +108,7 @@ fn link_of(app: &App, found: &FoundRun) -> Result<Link, ErrorMessage> {
 
 /// A find that is no branch of the current run takes its place, which can be undone.
 fn open_find(app: &App, found: &FoundRun, name: &str) -> Result<(), ErrorMessage> {
-    let find = link_of(app, found)?;
+    let find = link_of(app, &found.link)?;
     let interventions = app.state().hunt.branch(&find, app.state().run.session().scenario());
     match interventions.filter(|_| found.is_branch) {
         Some(interventions) => {

@@ -11,6 +11,7 @@ use crate::app::state::playing::describe::span;
 use crate::app::state::searches::hunt::HuntState;
 use crate::locale::{Language, word};
 use crate::worker::FoundRun;
+use netsplit_explore::internal::RunsWithoutVerdict;
 use netsplit_explore::unreached::{Place, Unreached};
 use netsplit_sim::{Bilingual, Localise, Span};
 use netsplit_study::internal::FlawKind;
@@ -46,6 +47,7 @@ pub(super) fn other_runs(app: &App) -> Html {
             </div>
             <div role="status">if hunt.is_about(state.run.session().scenario()) { { outcome(hunt, language) } }</div>
             { finds(app, hunt, language) }
+            if hunt.is_about(state.run.session().scenario()) { { without_verdict(app, hunt, language) } }
             if hunt.is_about(state.run.session().scenario()) && hunt.finds.is_empty() {
                 { never_ran(&hunt.unreached, language) }
             }
@@ -79,13 +81,19 @@ fn outcome(hunt: &HuntState, language: Language) -> Html {
             <p class="hunt-wanted">{ language.of(word::LOOKING_FOR) }{ " " }{ wanted }</p>
             <p class="find-told" data-hunt-done="">{ language.pick(done) }</p>
             if hunt.finds.is_empty() && runs > 0 { { nothing_found(hunt, language) } }
-            { without_verdict(hunt, language) }
         </>
     }
 }
 
 /// What it means that nothing was found.
 fn nothing_found(hunt: &HuntState, language: Language) -> Html {
+    if !hunt.not_green.is_empty() {
+        let reasons = hunt.not_green.iter().map(|reason| {
+            let text = word::hunt_not_green(reason.localise());
+            html! { <p class="hunt-wanted wrong" data-not-green={reason.name()}>{ language.pick(text) }</p> }
+        });
+        return reasons.collect();
+    }
     let Some(statement) = hunt.points.statement() else {
         return html! { <p class="faint">{ language.of(word::HUNT_NOTHING) }</p> };
     };
@@ -97,14 +105,27 @@ fn nothing_found(hunt: &HuntState, language: Language) -> Html {
     }
 }
 
-fn without_verdict(hunt: &HuntState, language: Language) -> Html {
-    let (count @ 1.., reason) = &hunt.without_verdict else { return Html::default() };
-    html! {
-        <p class="hunt-wanted wrong" data-without-verdict="">
-            { language.pick(word::hunt_without_verdict(grouped(*count))) }
-            if let Some(reason) = reason { { " " }{ language.of(word::HUNT_FIRST_REASON) }{ " " }<span lang="en">{ reason }</span> }
-        </p>
+/// The runs without a verdict by reason, each with a run to open.
+fn without_verdict(app: &App, hunt: &HuntState, language: Language) -> Html {
+    if hunt.without_verdict.is_empty() {
+        return Html::default();
     }
+    let one = |group: &RunsWithoutVerdict| {
+        let open = group.link.clone().map(|link| {
+            let app = app.clone();
+            let onclick = Callback::from(move |_: MouseEvent| hunt::show_without_verdict(&app, &link));
+            button(None, language.of(word::HUNT_OPEN_FIRST), onclick)
+        });
+        html! {
+            // The order changes with the counts, and a button must keep its reason.
+            <li key={group.reason as u8}>
+                <p class="hunt-wanted">{ language.pick(word::hunt_without_verdict(group.reason.localise(), grouped(group.runs))) }</p>
+                <p class="faint hunt-first">{ language.of(word::HUNT_FIRST_REASON) }{ " " }<span lang="en">{ &group.text }</span></p>
+                { open }
+            </li>
+        }
+    };
+    html! { <ul class="hunt-without-verdict" data-without-verdict="">{ for hunt.without_verdict.iter().map(one) }</ul> }
 }
 
 /// The lines and branches that no run has reached.

@@ -7,6 +7,7 @@ use crate::app::state::editor::program;
 use crate::app::state::playing::run::CurrentRun;
 use crate::worker::{Exploration, FoundRun, Limits, Task};
 use netsplit_explore::hunt::{FaultBudget, PointCoverage};
+use netsplit_explore::internal::{NotGreen, RunsWithoutVerdict, runs_without_verdict, why_not_green};
 use netsplit_explore::unreached::Unreached;
 use netsplit_scenario::link::Link;
 use netsplit_scenario::{Cursor, Scenario, Tree, file};
@@ -24,8 +25,10 @@ pub(crate) struct HuntState {
     pub unreached: Unreached,
     /// How many faults were tried at the points of a run.
     pub points: PointCoverage,
-    /// So many runs ended without a verdict, the first for this reason, in English.
-    pub without_verdict: (u64, Option<String>),
+    /// The runs that ended without a verdict, by reason.
+    pub without_verdict: Vec<RunsWithoutVerdict>,
+    /// Why it would be no good news if nothing were found.
+    pub not_green: Vec<NotGreen>,
     /// What may go wrong in a run, if somebody has said so.
     pub budget: Option<FaultBudget>,
     /// How much may happen in the next exploration.
@@ -121,7 +124,7 @@ impl HuntState {
         self.finds.clear();
         self.opened = None;
         self.has_unseen_end = false;
-        (self.unreached, self.points, self.without_verdict) = Default::default();
+        (self.unreached, self.points, self.without_verdict, self.not_green) = Default::default();
         (self.begun, self.took) = (browser::now(), 0.0);
         self.of = Some(session.scenario().clone());
         self.origin = run.branches().current();
@@ -165,8 +168,12 @@ impl HuntState {
         if let Some(scenario) = self.of.as_ref().filter(|_| !self.explores) {
             let covered = self.pool.covered();
             self.unreached = Unreached::of(scenario, &covered);
+            self.without_verdict = runs_without_verdict(&covered).to_vec();
+            if self.condition.is_none() {
+                let ([runs, ..], _) = self.done();
+                self.not_green = why_not_green(Some(scenario), &covered, runs);
+            }
             self.points = covered.points;
-            self.without_verdict = (covered.without_verdict, covered.first_without_verdict);
         }
         self.took = now - self.begun;
         let is_late = self.seconds.is_some_and(|seconds| self.took >= 1_000.0 * f64::from(seconds));
