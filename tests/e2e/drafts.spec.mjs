@@ -42,12 +42,34 @@ test("all work goes to another browser in one file, where it overwrites nothing,
   const status = await loadInto(page, { name: "work.json", mimeType: "application/json", buffer: Buffer.from("{}") });
   await becomes(() => status.innerText(), /Nothing has changed/);
   await page.getByLabel("Load saved work").setInputFiles(await download.path());
-  await becomes(() => status.innerText(), /It is loaded/);
+  await becomes(() => status.innerText(), /is loaded/);
   await page.reload();
   await holds(page, /at home$/);
   await page.locator(".versions summary").click();
   await page.locator(".versions .link").first().click();
   await holds(page, /at school \{$/);
+  assert.deepEqual(errors, []);
+});
+
+test("saved work that is dropped on the editor is loaded into it, and a refusal to keep work is final", async () => {
+  const { page, errors } = await open("#script/echo", { fresh: true });
+  const drop = (place, text) =>
+    place.evaluate((target, text) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([text], "copy.json"));
+      target.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+    }, text);
+  const work = (text, typed) => JSON.stringify({ "netsplit-work": 1, entries: { "drafts.script/echo": JSON.stringify([{ text, running: null, typed }]) } });
+  const original = await codeOf(page);
+  await page.evaluate(() => {
+    localStorage.setItem("netsplit.persistence", "refused");
+    navigator.storage.persist = async () => (window.wasAsked = true);
+  });
+  await remarked(page, () => drop(editor(page), work(`${original}// from school`, 5)), /is loaded/);
+  await holds(page, /from school$/);
+  await drop(page.locator(".middle"), work(`${original}// from tomorrow`, Date.now() + 86_400_000));
+  await holds(page, /from tomorrow$/);
+  assert.equal(await page.evaluate(() => window.wasAsked), undefined);
   assert.deepEqual(errors, []);
 });
 

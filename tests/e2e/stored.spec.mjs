@@ -155,7 +155,7 @@ test("a file of saved work brings its code and its passed levels", async () => {
   const { page, errors, url } = await open("#script/echo", CALM);
   await page.locator('[data-action="labs"]').click();
   await page.getByLabel("Load saved work").setInputFiles(path("netsplit-work.json", "04eb2862"));
-  await becomes(() => page.locator('.your-work [role="status"]').innerText(), /It is loaded/);
+  await becomes(() => page.locator('.your-work [role="status"]').innerText(), /is loaded/);
   await page.goto(`${url}#lab/echo@4`);
   await becomes(code(page), /^\/\/ Saved as work/);
   await passed(page, 3);

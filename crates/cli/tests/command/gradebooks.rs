@@ -175,7 +175,7 @@ fn a_row_gets_only_the_grade_of_its_own_solution() {
 }
 
 #[test]
-fn a_run_that_stops_early_leaves_the_earlier_table() {
+fn the_table_is_written_even_if_nobody_reads_the_grades() {
     let [exercise, ..] = class("stopped");
     let (given, earlier) = (file("stopped.csv", b"Name,Link\nAda,\n"), file("stopped-out.csv", b"earlier"));
     let (reader, mut writer) = std::io::pipe().unwrap();
@@ -188,8 +188,8 @@ fn a_run_that_stops_early_leaves_the_earlier_table() {
         .stdout(writer.try_clone().unwrap())
         .output()
         .unwrap();
-    assert!(err(&output).contains("nothing is written"), "{}", err(&output));
-    assert_eq!(std::fs::read(earlier).unwrap(), b"earlier");
+    assert!(err(&output).contains("replaced the earlier"), "{}", err(&output));
+    assert!(std::fs::read(earlier).unwrap().starts_with(b"Name,Link,"));
 
     let top = folder("stopped", &[("other", "")]);
     crate::netsplit()
@@ -197,7 +197,7 @@ fn a_run_that_stops_early_leaves_the_earlier_table() {
         .stdout(writer)
         .output()
         .unwrap();
-    assert_eq!(std::fs::read_dir(&top).unwrap().count(), 1);
+    assert_eq!(std::fs::read_dir(&top).unwrap().count(), 2);
     refused(&["grade", &exercise, &given, "--table", &format!("{top}/no/new.csv")], &["no such file or folder"]);
 }
 

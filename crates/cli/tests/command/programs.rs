@@ -7,7 +7,7 @@ use std::path::Path;
 use std::process::Output;
 
 /// The test node in a file of this name.
-fn node(name: &str, switch: &str) -> String {
+pub fn node(name: &str, switch: &str) -> String {
     file(name, &switches::wasm(switch))
 }
 

@@ -1,6 +1,7 @@
 //! Imports the log of a real system. The user chooses, drops or pastes it, then picks a parser and an execution.
 
 use crate::app::actions::editor::{program, script_file};
+use crate::app::actions::labs::work;
 use crate::app::actions::playing::run;
 use crate::app::actions::shell::dialog::{self, close};
 use crate::app::browser;
@@ -232,7 +233,7 @@ fn open(app: &App, place: usize) {
     }
 }
 
-/// Files may be dropped anywhere on the page; what is no scenario is a log.
+/// Files may be dropped anywhere on the page; what is no scenario, program or saved work is a log.
 pub(crate) fn listen_for_drops(app: &App) {
     let window = browser::window();
     browser::listen(&window, "dragover", |event: DragEvent| event.prevent_default());
@@ -244,7 +245,7 @@ pub(crate) fn listen_for_drops(app: &App) {
         event.prevent_default();
         match &browser::files(event.data_transfer().and_then(|data| data.files()))[..] {
             all @ [first, _, ..] if program::takes(&app, first) => program::open_files(&app, all.to_vec()),
-            [first, ..] => open_dropped(&app, first.clone()),
+            [first, ..] => work::load_or(&app, first.clone(), open_dropped),
             [] => {}
         }
     });

@@ -2,7 +2,7 @@
 
 use crate::app::actions::editor::program;
 use crate::app::actions::gallery::builder;
-use crate::app::actions::labs::open_lab;
+use crate::app::actions::labs::{open_lab, work};
 use crate::app::actions::lessons::{lesson, own_notes};
 use crate::app::actions::playing::run;
 use crate::app::actions::shell::dialog::close;
@@ -118,8 +118,11 @@ pub(super) fn Writing() -> Html {
         Callback::from(move |_: MouseEvent| browser::save(name, "application/octet-stream", &text))
     };
     let load = {
-        let (put, wrong) = (put.clone(), wrong.clone());
-        Callback::from(move |file: web_sys::File| read_file(file, put.clone(), wrong.clone()))
+        let (app, put, wrong) = (app.clone(), put.clone(), wrong.clone());
+        Callback::from(move |file: web_sys::File| {
+            let (put, wrong) = (put.clone(), wrong.clone());
+            work::load_or(&app, file, |_, file| read_file(file, put, wrong));
+        })
     };
     let onchange = {
         let load = load.clone();

@@ -21,10 +21,6 @@ const REFUSED: Words = words(
 );
 const SAVE: Words = words("Save all my work", "保存我的全部作业");
 const LOAD: Words = words("Load saved work", "载入保存的作业");
-const LOADED: Words = words(
-    "It is loaded. Open a lab to see its newest text; the others are under Versions.",
-    "已载入。打开一个实验即可看到最新的文本，其余的在“版本”里。",
-);
 
 #[component]
 pub(crate) fn YourWork() -> Html {
@@ -38,7 +34,7 @@ pub(crate) fn YourWork() -> Html {
             field.set_value(""); // So that the same file can be chosen again.
             let (app, outcome) = (app.clone(), outcome.clone());
             wasm_bindgen_futures::spawn_local(async move {
-                outcome.set(Some(work::load(file).await));
+                outcome.set(Some(work::load(&app, file).await));
                 app.notify();
             });
         })
@@ -50,7 +46,7 @@ pub(crate) fn YourWork() -> Html {
             { button(Some(Icon::Save), app.say(SAVE), act(&app, work::save)) }
             <label class="file-choice"><span>{ app.say(LOAD) }</span><input type="file" accept=".json" {onchange} /></label>
             <p role="status" class={classes!(matches!(*outcome, Some(Err(_))).then_some("wrong"))}>
-                { for outcome.iter().map(|it| it.as_ref().map_or_else(|why| why.told(app.language()).to_owned(), |()| app.say(LOADED).to_owned())) }
+                { for outcome.iter().map(|it| it.as_ref().map_or_else(|why| why.told(app.language()).to_owned(), |()| app.say(work::LOADED).to_owned())) }
             </p>
         </section>
     }

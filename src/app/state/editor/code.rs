@@ -171,6 +171,12 @@ impl EditorState {
     pub fn newer_text(&self) -> Option<&str> {
         self.drafts.first().filter(|draft| !draft.is_of_link && draft.text != self.text).map(|it| it.text.as_str())
     }
+    /// Reads the drafts again, because something else has added some. Returns the latest if it is one of those.
+    pub fn read_drafts_again(&mut self, drafts: &Drafts) -> Option<String> {
+        let before = std::mem::replace(&mut self.drafts, drafts.offered(&self.key, self.owner));
+        let latest = self.newer_text()?;
+        before.first().is_none_or(|draft| draft.text != latest).then(|| latest.to_owned())
+    }
     /// Marks a text that has passed so many levels of an exam.
     pub fn mark_passed(&mut self, text: &str, exam: &str, levels: usize, drafts: &mut Drafts) {
         drafts.mark_passed(&self.key, text, exam, levels);

@@ -103,6 +103,11 @@ impl ExerciseRunner {
         (self.assignment, self.exam, self.checked, self.pool) = (assignment, exam, None, WorkerPool::default());
     }
 
+    /// Has the passed levels read from the browser's storage again, because something else has changed them.
+    pub fn read_progress_again(&mut self) {
+        self.progress_of = None;
+    }
+
     /// Tells the editor whose code it has, and stores what that has passed if it is the user's.
     pub fn sync(&mut self, editor: &mut EditorState, drafts: &mut Drafts) {
         if editor.owner == Owner::Undecided && self.assignment.is_some() && self.origin != Origin::Loading {

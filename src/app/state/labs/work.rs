@@ -56,6 +56,11 @@ impl Work {
     }
 }
 
+/// Whether a text is meant as such a file, even if it is damaged.
+pub(crate) fn begins_work(text: &str) -> bool {
+    text.trim_start().strip_prefix('{').is_some_and(|rest| rest.trim_start().starts_with("\"netsplit-work\""))
+}
+
 /// The entry that loses nothing of either. Nothing if the loaded one is damaged.
 pub(crate) fn merged(key: &str, stored: Option<&str>, loaded: &str) -> Option<String> {
     let own = stored.unwrap_or_default();

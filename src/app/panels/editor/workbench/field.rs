@@ -1,6 +1,7 @@
 //! The field with the script or the node that is being written.
 
 use crate::app::actions::editor::{code, script_file};
+use crate::app::actions::labs::work;
 use crate::app::browser;
 use crate::app::handle::App;
 use crate::app::panels::use_app;
@@ -30,7 +31,8 @@ pub(super) fn SourceField(SourceFieldProps { marks, on_gutter, describe }: &Sour
     use_effect(move || give_focus(&asked));
     let settings = settings(&app.state().editor, marks.clone(), app.language());
     let text = with_app(&app, |app, ()| app.state().editor.text.clone());
-    let on_file = with_app(&app, |app, file| script_file::open(app, file, code::put_text));
+    let on_file =
+        with_app(&app, |app, file| work::load_or(app, file, |app, file| script_file::open(app, file, code::put_text)));
     html! {
         <div class="editor" onkeydown={with_app(&app, code::key)} onpaste={with_app(&app, code::paste)}>
             <CodeField id={FIELD} {text} {settings} on_edit={with_app(&app, code::write)} on_gutter={on_gutter.clone()}

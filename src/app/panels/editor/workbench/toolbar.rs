@@ -1,6 +1,7 @@
 //! The editor's buttons: search, undo, files, and the whole window.
 
 use crate::app::actions::editor::{code, script, script_file};
+use crate::app::actions::labs::work;
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::state::editor::code::{FIELD, FILE};
@@ -33,18 +34,17 @@ pub(crate) fn toolbar(app: &App, language: Language) -> Html {
         }
     };
     let can = |ask: fn(&Editor) -> bool| codemirror::find(FIELD).as_ref().is_some_and(ask);
-    let onchange = {
-        let app = app.clone();
-        Callback::from(move |event: Event| {
-            let field: HtmlInputElement = event.target_unchecked_into();
-            field
-                .files()
-                .and_then(|files| files.get(0))
-                .into_iter()
-                .for_each(|file| script_file::open(&app, file, code::put_text));
-            field.set_value(""); // Or the same file could not be chosen again.
-        })
-    };
+    let onchange =
+        {
+            let app = app.clone();
+            Callback::from(move |event: Event| {
+                let field: HtmlInputElement = event.target_unchecked_into();
+                field.files().and_then(|files| files.get(0)).into_iter().for_each(|file| {
+                    work::load_or(&app, file, |app, file| script_file::open(app, file, code::put_text))
+                });
+                field.set_value(""); // Or the same file could not be chosen again.
+            })
+        };
     let (fill, word) = if app.state().editor_fills() {
         (Icon::Shrink, word::SHOW_ALL_PANELS)
     } else {

@@ -9,6 +9,7 @@ mod workloads;
 
 use super::logs;
 use crate::app::actions::gallery::builder::{self, MISTAKE};
+use crate::app::actions::labs::work;
 use crate::app::browser;
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
@@ -131,7 +132,7 @@ fn file(app: &App, state: &BuilderState) -> Html {
     let (reading, typing, dropping, restoring) = (app.clone(), app.clone(), app.clone(), app.clone());
     let text = Callback::from(move |()| reading.state().builder.text.clone());
     let on_edit = Callback::from(move |edit: Edit| builder::put(&typing, edit.text, Some(FILE.to_owned())));
-    let on_file = Callback::from(move |file| logs::open_dropped(&dropping, file));
+    let on_file = Callback::from(move |file| work::load_or(&dropping, file, logs::open_dropped));
     let mistake = state.error.iter().map(|error| {
         let span = rest_of_line(&state.text, (error.line, error.column));
         Diagnostic::new(Severity::Error, span, app.language().either(&error.misread.localise()))
