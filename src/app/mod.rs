@@ -78,7 +78,8 @@ fn listen(app: &App) {
     });
     let leaving = app.clone();
     browser::listen(&window, "beforeunload", move |event: web_sys::Event| {
-        if leaving.state().drafts.are_at_risk() {
+        let state = leaving.state();
+        if state.drafts.are_at_risk() || state.note_form.as_ref().is_some_and(|form| form.is_changed()) {
             browser::ask_before_leaving(&event);
         }
     });

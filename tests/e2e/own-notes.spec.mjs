@@ -47,6 +47,13 @@ test("notes by hand outlast Undo, Back and a reload, and their link opens at the
   await changed(page, () => press(page, "deliver-round"));
   await sentence(page, "<i>They</i> vote.");
 
+  await openForm(page);
+  await press(page, "delete-note");
+  await page.locator('[data-notes="1"]').waitFor();
+  await press(page, "undo");
+  await sentence(page, "<i>They</i> vote.");
+  assert.equal((await run(page)).hash, hash, "Undo has brought the note back, and left the move");
+
   const [download] = await Promise.all([page.waitForEvent("download"), share(page, "save-strip")]);
   assert.ok((await readFile(await download.path())).length > 30_000, "the strip is not blank");
 
@@ -54,11 +61,13 @@ test("notes by hand outlast Undo, Back and a reload, and their link opens at the
   await sentence(reader.page, /^n3/);
   assert.equal(await reader.page.locator(".figure-title").textContent(), TITLE);
   assert.equal(await reader.page.title(), `${TITLE} – Netsplit`);
-  assert.equal(await reader.page.locator(".inboxes").count(), 0);
+  assert.equal(await reader.page.locator('.inboxes, [data-action="undo"]').count(), 0);
   await press(reader.page, "next-note");
   await sentence(reader.page, "<i>They</i> vote.");
   await stands(reader.page, { hash, playing: "false" });
   await press(reader.page, "by-hand");
   await reader.page.locator(".inboxes").waitFor();
+  await reader.page.goto((await copyLink(page)).replace("?moves=", "/2?moves="));
+  await sentence(reader.page, "<i>They</i> vote.");
   assert.deepEqual([...errors, ...reader.errors], []);
 });

@@ -64,7 +64,11 @@ impl Command {
             Command::DeliverRound => by_hand::deliver_all(app, None),
             Command::DropRest => by_hand::drop_rest(app),
             Command::Sandbox => sandbox::open(app),
-            Command::Undo => interventions::undo(app),
+            Command::Undo => {
+                if !own_notes::undo_deletion(app) {
+                    interventions::undo(app);
+                }
+            }
             Command::CopyLink | Command::CopyEmbed => {
                 script::run_pending(app);
                 if self == Command::CopyLink { link::copy(app) } else { link::copy_embed(app) }

@@ -52,6 +52,8 @@ pub(crate) struct Scene {
     pub shapes: Vec<Shape>,
     /// How far to the left messages between nodes of one column may swing out, in pixels.
     pub gutter: f64,
+    /// How far its timers reach beyond the seats, in pixels.
+    pub timer_ring: f64,
     /// Whether there is room for pills. Otherwise only the message that is pointed at gets one.
     pub has_pills: bool,
     /// Whether pills show only values, and heartbeats have none.

@@ -15,6 +15,7 @@ use netsplit_study::lesson::internal::notes::{self, Notes, OwnNotes};
 use netsplit_text::{Words, words};
 
 const NO_NOTES_HERE: Words = words("You cannot write notes on this run.", "这次运行不能写注释。");
+const DELETED: Words = words("The note is deleted. Undo brings it back.", "注释已删除。“撤销”可以恢复。");
 const LACKS_RUN: Words = words(
     "This link has notes, but not their run, which follows after “?moves=”. It was cut off on its way: ask for it again.",
     "此链接有注释，却没有“?moves=”之后的运行。它在传递途中被截断了：请重新索取。",
@@ -71,14 +72,29 @@ fn finish(app: &App, accepts_draft: bool) {
     if app.state().note_form.is_none() {
         return;
     }
-    let file = app.change(|state| state.note_form.take()?.file(accepts_draft));
+    let Some(form) = app.change(|state| state.note_form.take()) else { return };
     dialog::close(app, Dialog::Note);
-    let Some(file) = file else { return };
+    let before_deletion = form.file_before_deletion();
+    let Some(file) = form.file(accepts_draft) else { return };
     if let Err(reason) = set(app, file) {
         return app.show_error(Place::Link, reason);
     }
+    if let Some(before) = before_deletion {
+        app.change(|state| state.run.remember_deletion(before));
+        app.remark(DELETED);
+    }
     // A story would hide the note.
     app.change(|state| state.ui.story_open &= state.run.note().is_none());
+}
+
+/// Brings back the note that has just been deleted; false if there is none.
+pub(crate) fn undo_deletion(app: &App) -> bool {
+    let before = app.state().run.notes_before_deletion().map(str::to_owned);
+    let is_back = before.is_some_and(|file| set(app, file).is_ok());
+    if is_back {
+        link::save(app);
+    }
+    is_back
 }
 
 fn set(app: &App, file: String) -> Result<(), FileError> {
@@ -97,14 +113,15 @@ pub(crate) fn restore(app: &App) -> Result<(), ErrorMessage> {
     Ok(latest.map_or(Ok(()), |file| set(app, file))?)
 }
 
-/// Opens the notes that the address holds. Whoever comes back to them finds the run as they left it.
-pub(crate) fn follow_link(app: &App, text: &str, link: Option<&Link>) -> Result<(), ErrorMessage> {
+/// Opens the notes that the address holds. Whoever comes back to them finds the run as they left it, and others begin at the
+/// note `first`, counted from 0.
+pub(crate) fn follow_link(app: &App, text: &str, link: Option<&Link>, first: usize) -> Result<(), ErrorMessage> {
     let lacks_scenario = |it: Document| matches!(it.get(&[]), Some(Tree::Map(keys)) if !keys.contains_key("scenario"));
     if link.is_none() && Document::read(text).is_ok_and(lacks_scenario) {
         return Err(LACKS_RUN.into());
     }
     let file = notes::read(text, link.map(|link| &link.scenario))?;
-    let Some(link) = link else { return show_file(app, &file) };
+    let Some(link) = link else { return show_file(app, &file, first) };
     run::follow(app, link)?;
     let latest = app.address().borrow().latest_notes();
     set(app, latest.unwrap_or_else(|| OwnNotes::of(&file, &link.interventions).print()))?;
@@ -116,29 +133,30 @@ pub(crate) fn follow_link(app: &App, text: &str, link: Option<&Link>) -> Result<
         if link.view.folded == 0 {
             app.change_ui(Ui::show_figure_only);
         }
-        begin_reading(app);
+        begin_reading(app, first);
     }
     Ok(())
 }
 
-/// Opens a file of notes that names its scenario, without a new entry in the browser's history.
-pub(crate) fn show_file(app: &App, file: &Notes) -> Result<(), ErrorMessage> {
+/// Opens a file of notes that names its scenario, at the note `first`, without a new entry in the browser's history.
+pub(crate) fn show_file(app: &App, file: &Notes, first: usize) -> Result<(), ErrorMessage> {
     run::put(app, CurrentRun::start(file.scenario.clone())?, false);
     set(app, OwnNotes::of(file, &[]).print())?;
-    begin_reading(app);
+    begin_reading(app, first);
     Ok(())
 }
 
 /// Opens one that somebody has brought.
 pub(crate) fn open_file(app: &App, file: &Notes) -> Result<(), ErrorMessage> {
     link::save(app); // The way back.
-    show_file(app, file)?;
+    show_file(app, file, 0)?;
     link::push(app);
     Ok(())
 }
 
-fn begin_reading(app: &App) {
-    let Some(first) = app.state().run.notes().first().map(|note| note.at) else { return };
+fn begin_reading(app: &App, first: usize) {
+    // A number beyond the last note opens the last one.
+    let Some(first) = app.state().run.notes().iter().take(first + 1).next_back().map(|note| note.at) else { return };
     app.change(|state| {
         state.run.selection = None;
         state.run.set_reading(true);

@@ -120,9 +120,11 @@ pub(crate) fn begin_anew(app: &App, mut run: CurrentRun, playing: bool, before: 
     link::push(app);
 }
 
-/// Whether there is something to undo.
+/// Whether there is something to undo. The moves that somebody's notes tell are not the reader's.
 pub(crate) fn can_undo(app: &App) -> bool {
-    !app.state().run.session().interventions().is_empty() || !app.earlier().borrow().is_empty()
+    let run = &app.state().run;
+    let has_moves = !run.session().interventions().is_empty() && !run.is_reading();
+    has_moves || run.notes_before_deletion().is_some() || !app.earlier().borrow().is_empty()
 }
 
 /// Goes back to the run that the latest change has replaced; false if there is none.

@@ -72,7 +72,7 @@ fn show(app: &App, path: SitePath, loaded: Loaded, step: usize) -> Result<(), Er
             drawing_warnings::show(app);
         }
         Loaded::Lesson(text) if file::has_notes(&text) => {
-            own_notes::show_file(app, &notes::read(&text, None).map_err(|error| path.error(error))?)?;
+            own_notes::show_file(app, &notes::read(&text, None).map_err(|error| path.error(error))?, step)?;
         }
         Loaded::Lesson(text) => {
             let file = LessonFile::read(path.address(), text).map_err(|error| path.error(error))?;

@@ -79,7 +79,7 @@ pub(crate) fn open_address_again(app: &App) {
             .map(|()| crate::app::actions::analysis::compare::restore(app, &link))
             .map_err(ErrorMessage::from)
             .and_then(|()| own_notes::restore(app)),
-        Ok(address::Route::Notes(text, link)) => own_notes::follow_link(app, &text, link.as_deref()),
+        Ok(address::Route::Notes(text, link, first)) => own_notes::follow_link(app, &text, link.as_deref(), first),
         Ok(address::Route::Scenario(scenario)) => {
             let begun = run::begin(*scenario).map(|run| run::put(app, run, true));
             begun.map_err(ErrorMessage::from).and_then(|()| own_notes::restore(app))

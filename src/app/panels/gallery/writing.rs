@@ -37,6 +37,10 @@ const LESSON_HOW: Words = words(
     "This is a lesson. Change its steps and run it. \"Share\" then gives a link that holds all of it.",
     "这是一课。修改各个步骤后运行它，再用“分享”即可得到包含整课内容的链接。",
 );
+const NOTES_HOW: Words = words(
+    "These are notes on a run. Run it to read them. \"Share\" then gives a link that holds all of it.",
+    "这是一次运行的注释。运行后即可阅读，再用“分享”即可得到包含全部内容的链接。",
+);
 const IS_COURSE: Words = words(
     "This is a course. Put it beside the page, and open it by its address, such as #file/course.toml.",
     "这是一份课表。请把它放在页面旁，并用地址打开，例如 #file/course.toml。",
@@ -140,7 +144,11 @@ pub(super) fn Writing() -> Html {
     };
     let span = wrong.as_ref().and_then(|wrong| wrong.place).map(|place| rest_of_line(&text, place));
     let marked = wrong.iter().zip(span.clone());
-    let how = language.of(if is_lesson { LESSON_HOW } else { word::FILE_HOW });
+    let how = language.of(match kind {
+        Kind::Lesson if file::has_notes(&text) => NOTES_HOW,
+        Kind::Lesson => LESSON_HOW,
+        _ => word::FILE_HOW,
+    });
     let settings = Settings {
         label: language.of(word::SCENARIO_FILE).to_owned(),
         description: how.to_owned(),

@@ -174,7 +174,7 @@ async fn item(course: &SitePath, written: &str) -> Result<Item, ErrorMessage> {
         }
         Route::Lab(address) => open_lab::load(&address).await.map(|lab| Item::of_lab(address, lab)),
         Route::OwnLesson(text, _) => Ok(Item::of_lesson(netsplit_scenario::link::lesson::encode(&text), &text)?),
-        Route::Notes(text, link) => {
+        Route::Notes(text, link, _) => {
             Ok(Item::of_notes(address.to_owned(), &text, link.as_ref().map(|link| &link.scenario))?)
         }
         Route::Scenario(scenario) => Ok(Item::of_scenario(address.to_owned(), &scenario)),

@@ -92,10 +92,7 @@ pub(crate) fn NoteDialog() -> Html {
 /// Typing replaces a first draft, and goes on after a note that was there.
 fn focus_text(had_note: bool) {
     let field = browser::element(TEXT_ID).and_then(|it| it.dyn_into::<HtmlTextAreaElement>().ok());
-    let Some(field) = field.filter(|field| !field.disabled()) else {
-        browser::focus(TITLE_ID);
-        return;
-    };
+    let Some(field) = field else { return };
     browser::focus(TEXT_ID);
     let end = field.text_length();
     let _ = field.set_selection_range(if had_note { end } else { 0 }, end);
@@ -116,10 +113,14 @@ fn form(app: &App, form: &NoteForm) -> Html {
     // A note has one paragraph, so Enter is free to save it.
     let onkeydown = {
         let app = app.clone();
+        let is_full = form.is_full();
         move |event: KeyboardEvent| {
             if event.key() == "Enter" && !event.is_composing() {
                 event.prevent_default();
-                own_notes::save(&app);
+                // The form stays, and says why it takes no text.
+                if !is_full {
+                    own_notes::save(&app);
+                }
             }
         }
     };
@@ -150,9 +151,9 @@ fn form(app: &App, form: &NoteForm) -> Html {
     html! {
         <form class="dialog-body" {onsubmit}>
             <div class="note-field">
-                <label for={TEXT_ID}>{ language.of(NOTE) }</label><span id={LIMITS_ID}>{ language.pick(limits) }</span>
+                <label for={TEXT_ID}>{ language.of(NOTE) }</label><span id={LIMITS_ID} class={classes!(form.is_full().then_some("full"))}>{ language.pick(limits) }</span>
                 <textarea id={TEXT_ID} class="field" rows="2" maxlength={LONGEST_NOTE.to_string()} aria-describedby={LIMITS_ID}
-                    disabled={form.is_full()} value={entries.draft.text.clone()} oninput={on_text} {onkeydown} />
+                    readonly={form.is_full()} value={entries.draft.text.clone()} oninput={on_text} {onkeydown} />
             </div>
             if !form.is_full() { { nodes(app, &entries.draft.look) } }
             <div class="note-field">

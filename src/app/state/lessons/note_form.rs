@@ -42,7 +42,9 @@ impl NoteForm {
         }
         if let Some(note) = run.note() {
             draft.look = note.marks.look.iter().copied().map(name).collect();
-        } else if let Some((node, text)) = first_draft(run, language) {
+        } else if count < MOST_NOTES
+            && let Some((node, text)) = first_draft(run, language)
+        {
             (draft.look, draft.text) = (Vec::from_iter(node.map(name)), text);
         }
         let entries = Entries { title, draft, changed, deleted: Vec::new() };
@@ -62,6 +64,16 @@ impl NoteForm {
         self.entries.changed.is_none() && self.count - self.entries.deleted.len() >= MOST_NOTES
     }
 
+    /// Whether the person has entered anything.
+    pub fn is_changed(&self) -> bool {
+        self.entries != self.first
+    }
+    /// The file as it was, if the person has deleted a note.
+    pub fn file_before_deletion(&self) -> Option<String> {
+        let is_emptied = self.entries.changed.is_some() && self.entries.draft.text.trim().is_empty();
+        (is_emptied || !self.entries.deleted.is_empty()).then(|| self.file.print())
+    }
+
     /// The file with what the person has entered; nothing if that changes nothing. A first draft that they have not touched
     /// counts only if they `accept` it.
     pub fn file(mut self, accepts: bool) -> Option<String> {
@@ -70,7 +82,7 @@ impl NoteForm {
         let accepts = accepts && self.entries.deleted.is_empty();
         let has_note = !self.is_full() && (accepts || !is_untouched || self.had_note());
         let adds_draft = has_note && !self.had_note() && !self.entries.draft.text.trim().is_empty();
-        if self.entries == self.first && !adds_draft {
+        if !self.is_changed() && !adds_draft {
             return None;
         }
         let Entries { title, mut draft, changed, deleted } = self.entries;

@@ -68,8 +68,8 @@ pub(crate) enum Route {
     Lesson(&'static str, usize),
     /// Somebody's own lesson: its file, and the step.
     OwnLesson(String, usize),
-    /// A file of notes, and their run unless the file names it.
-    Notes(String, Option<Box<Link>>),
+    /// A file of notes, their run unless the file names it, and the note to begin at.
+    Notes(String, Option<Box<Link>>, usize),
     /// One of the site's labs, by its address.
     Lab(String),
     /// A file beside the page, and the step if it is a lesson.
@@ -157,7 +157,7 @@ pub(crate) fn read(fragment: &str) -> Result<Route, ErrorMessage> {
     }
     if let Some((text, step)) = link::lesson::decode(fragment).transpose()? {
         if file::has_notes(&text) {
-            return Ok(Route::Notes(text, link::lesson::moves(fragment).transpose()?.map(Box::new)));
+            return Ok(Route::Notes(text, link::lesson::moves(fragment).transpose()?.map(Box::new), step));
         }
         return Ok(Route::OwnLesson(text, step));
     }

@@ -16,9 +16,11 @@ use netsplit_sim::told;
 impl Painter<'_> {
     /// A halo round each node that a lesson or a note speaks of.
     pub(super) fn marks(&self) {
+        // A timer would cover it.
+        let width = 8.0 + self.view.scene.as_ref().map_or(0.0, |scene| scene.timer_ring);
         self.surface.opacity(0.28);
         for node in self.glance.marked {
-            self.view.outline(self.surface, *node, 8.0);
+            self.view.outline(self.surface, *node, width);
             self.surface.fill(&self.palette.accent);
         }
         self.surface.opacity(1.0);

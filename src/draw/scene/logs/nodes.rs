@@ -61,6 +61,7 @@ impl Table<'_> {
             return;
         }
         if let Some((left, whole)) = row.timer.filter(|_| self.view.direction.shows_timers()) {
+            self.scene.timer_ring = TIMER + 1.5;
             self.add(arc(radius, 1.0, Colour::Line));
             self.add(arc(radius, (left.0 as f64 / whole.0.max(1) as f64).min(1.0), Colour::Accent));
         }

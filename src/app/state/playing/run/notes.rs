@@ -23,6 +23,8 @@ pub(super) struct RunNotes {
     pub source: Source,
     /// The notes that came with a link or a file, or were written here. They find their moments again after every move.
     pub own: Option<Rc<Notes>>,
+    /// The own notes as they were before one was deleted, and the run's moves at that time.
+    pub before_deletion: Option<(String, Vec<Planned<Tree>>)>,
     /// Somebody else has written them, and the reader has not taken the run over.
     pub is_reading: bool,
     /// Whether the page shows notes. A lesson has its own texts, and people can switch them off.

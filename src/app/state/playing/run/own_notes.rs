@@ -18,6 +18,7 @@ impl CurrentRun {
     /// The file has a mistake. The run keeps its notes.
     pub fn set_own_notes(&mut self, text: &str) -> Result<(), FileError> {
         let file = Rc::new(read(text, Some(self.session.scenario()))?);
+        self.notes.before_deletion = None;
         // An empty file still keeps the gallery's notes away.
         if file.notes.is_empty() && file.title.is_none() && !best_scenarios::has_notes(&file.scenario) {
             (self.notes.own, self.notes.source) = (None, Source::Nothing);
@@ -35,6 +36,15 @@ impl CurrentRun {
         if fits || self.set_own_notes(&file.text).is_err() {
             self.notes.own = Some(file);
         }
+    }
+    /// Keeps the file from before a note was deleted, for *Undo*.
+    pub fn remember_deletion(&mut self, before: String) {
+        self.notes.before_deletion = Some((before, self.session.interventions().to_vec()));
+    }
+    /// That file, unless somebody has written a note or made a move since.
+    pub fn notes_before_deletion(&self) -> Option<&str> {
+        let (file, moves) = self.notes.before_deletion.as_ref()?;
+        (*moves == self.session.interventions()).then_some(file)
     }
     /// Leaves the own notes behind, as when another run is opened.
     pub fn forget_own_notes(&mut self) {
