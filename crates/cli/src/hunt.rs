@@ -6,7 +6,7 @@ use crate::input::{self, InputError};
 use crate::patience::{self, Patience};
 use crate::progress::{self, Status};
 use crate::threads::threads;
-use crate::{CommandError, ExitStatus, find_file, invariants, only, remark, shell, terminal};
+use crate::{CommandError, ExitStatus, find_file, invariants, only, remark, saved_failure, shell, terminal};
 use netsplit_explore::hunt::{Catch, Covered, FaultBudget, Hunter, Shrinking, Small, Tally, Wanted};
 use netsplit_explore::internal::NeededFaults;
 use netsplit_explore::space::MOST_NODES;
@@ -182,7 +182,12 @@ fn hear(
     let mut has_saved = false;
     let save = |small: &Small| {
         let only = how.only.map(|only| only.budget);
-        how.save.iter().try_for_each(|path| find_file::write_within(path, &small.scenario, &small.link, only))
+        let Some(path) = &how.save else { return Ok(()) };
+        // A run that meets a condition may well hold.
+        if how.find.is_some() {
+            saved_failure::keep(path)?;
+        }
+        find_file::write_within(path, &small.scenario, &small.link, only)
     };
     for news in news {
         match news {

@@ -15,7 +15,7 @@ pub fn keep(path: &Path) -> Result<(), CommandError> {
     }
     let copy = unused_name(path);
     output_file::write(&copy, &fs::read(path).map_err(output_file::failed(&copy))?)?;
-    remark(&format!("this run holds, but the one in {} does not: it is kept as {}", path.display(), copy.display()));
+    remark(&format!("the earlier run in {} does not hold, so it is kept as {}", path.display(), copy.display()));
     Ok(())
 }
 

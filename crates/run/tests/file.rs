@@ -279,3 +279,12 @@ fn a_source_needs_no_name_of_a_program() {
     let scenario = netsplit_run::file::parse("[protocol]\nsource = 'console.error(1)'").unwrap();
     assert_eq!(scenario.protocol, "program");
 }
+
+#[test]
+fn a_programs_single_invariant_needs_no_list() {
+    let read = |invariants: &str| {
+        netsplit_run::file::parse(&format!("[protocol]\nsource = ''\nworkload = 'none'\ninvariants = {invariants}\n"))
+    };
+    assert_eq!(read("'half=all nodes.x >= 0.5'").unwrap(), read("['half=all nodes.x >= 0.5']").unwrap());
+    assert!(read("{ half = 'all nodes.x' }").unwrap_err().to_string().contains("a list in [ ]"));
+}

@@ -8,7 +8,7 @@ use super::{given, save};
 use crate::args::TestArgs;
 use crate::input::{Input, InputError};
 use crate::progress::{self, Bar};
-use crate::{CommandError, invariants, output_file, play, programs, remark};
+use crate::{CommandError, find_file, invariants, output_file, play, programs, remark};
 use netsplit_scenario::internal::with_checks;
 use netsplit_scenario::program::internal::javascript::{is_bundle, is_javascript};
 use netsplit_scenario::program::internal::{Activity, activity, doubt, lacks_service};
@@ -112,12 +112,26 @@ fn play_and_log(how: &TestArgs, session: &mut dyn Session, errors: &mut Standard
         bar.show_also_in_logs(time, format_args!("{seconds}.{tenths} of {end} s simulated, {} events", event.0));
         match progress {
             Progress::Paused => {}
-            Progress::Violated => link = link.or_else(|| Some(play::of(session))),
+            Progress::Violated if link.is_none() => {
+                let found = play::of(session);
+                save_early(how, session, &found);
+                link = Some(found);
+            }
+            Progress::Violated => {}
             _ => break,
         }
     }
     progress::clear();
     link.unwrap_or_else(|| play::of(session))
+}
+
+/// Saves a violation at once. The rest of the test can take minutes, and somebody may kill it meanwhile.
+fn save_early(how: &TestArgs, session: &dyn Session, link: &str) {
+    let Some(path) = &how.save else { return };
+    let starts_again = matches!(session.recorded(), Recorded::Run(run) if lacks_service(run));
+    if !starts_again {
+        let _is_reported_at_the_end = find_file::write(path, session.scenario(), link);
+    }
 }
 
 /// Prints what the `--log-` options ask for.
