@@ -278,6 +278,27 @@ test("the page takes the files of a node, gives the command's hash, and shows th
   assert.deepEqual(errors, []);
 });
 
+test("the page's form takes requests and conditions of the person's own", async () => {
+  const bin = withLibrary(`import { on, show } from "./maelstrom.mjs";
+on("init", () => show({ max: 0 }));
+on("put", ({ value }) => show({ max: value }));`);
+  const { page, errors } = await open("#program", { reducedMotion: "reduce" });
+  await page.locator("[data-program-choice]").setInputFiles([bin, join(dirname(bin), "maelstrom.mjs")]);
+  const field = (name) => page.locator(`#program [name="${name}"]`);
+  await field("workload").selectOption("none");
+  await page.locator(".program-own summary").click();
+  const options = { "node-count": "2", "time-limit": "1", request: "put(value in 1..1000)", eventually: "agree", sometimes: "raised=some node.max > 0" };
+  for (const [name, value] of Object.entries(options)) await field(name).fill(value);
+  await page.locator('[data-action="run-program"]').click();
+  await becomes(() => page.locator("[data-program-error]").innerText(), /NAME=CONDITION/);
+  await field("eventually").fill("agree=no pair with a.max != b.max\n");
+  await page.locator('[data-action="run-program"]').click();
+  await page.locator('[data-action="program-end"]').click();
+  await page.locator('[data-program-verdict="bad"]').waitFor();
+  await becomes(() => page.locator(".inspector").innerText(), /agree[^]*sometimes raised was seen/);
+  assert.deepEqual(errors, []);
+});
+
 /** What `why` prints for a failing test of a node that logs every message, and answers with what `handle(body)` resolves to. */
 function storyOf(handle, flags) {
   const bin = written(`

@@ -10,8 +10,9 @@ use crate::{CommandError, ExitStatus, find_file, invariants, only, remark, saved
 use netsplit_explore::hunt::{Catch, Covered, FaultBudget, Hunter, Shrinking, Small, Tally, Wanted};
 use netsplit_explore::internal::NeededFaults;
 use netsplit_explore::space::MOST_NODES;
-use netsplit_scenario::internal::{Capabilities, with_checks};
-use netsplit_scenario::{Scenario, Unplayable, check::check, names, program};
+use netsplit_scenario::internal::{Capabilities, NO_MISTAKES, with_checks};
+use netsplit_scenario::{Scenario, Unplayable, check::check, names, open_to_judge, program};
+use netsplit_study::flaws::Flaw;
 use netsplit_study::internal::find_remark;
 use netsplit_study::sweep::link_to;
 use serde_json::json;
@@ -225,6 +226,9 @@ fn hear(
                     if let Some(text) = find_remark(&small.scenario) {
                         find["remark"] = text.en.into();
                     }
+                    if caught.flaw == Some(Flaw::Invariant(NO_MISTAKES)) {
+                        find["mistake"] = json!(mistake_in(&small.scenario));
+                    }
                     let needed = json!(NeededFaults::of(&small.scenario, base));
                     needed.as_object().into_iter().flatten().for_each(|(key, faults)| find[key] = faults.clone());
                     progress::clear();
@@ -251,4 +255,12 @@ fn hear(
 
 fn seconds(span: Duration) -> f64 {
     (span.as_secs_f64() * 10.0).round() / 10.0
+}
+
+/// What is wrong in a find whose script makes a mistake, such as the text of an `assert`.
+fn mistake_in(find: &Scenario) -> Option<String> {
+    let mut session = open_to_judge(find.clone()).ok()?;
+    session.advance(find.until, u32::MAX);
+    let violation = session.violations().iter().find(|it| it.invariant == NO_MISTAKES)?;
+    Some(violation.evidence.first()?.text.clone())
 }

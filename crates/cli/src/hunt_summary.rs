@@ -27,8 +27,10 @@ pub fn tell(find: &Value, json: bool, out: &mut impl Write) -> std::io::Result<(
             writeln!(out, "  {needs}")?;
             needs.beyond_network.iter().try_for_each(|excess| writeln!(out, "  {}", excess.localise().en))?;
         }
-        if find["remark"].is_string() {
-            writeln!(out, "  {}", text("remark"))?;
+        for key in ["mistake", "remark"] {
+            if find[key].is_string() {
+                writeln!(out, "  {}", text(key))?;
+            }
         }
     }
     out.flush()

@@ -1,5 +1,6 @@
 //! What scenarios and scripts do together: kinds of nodes, settings, bugs, liveness, coverage and `print`.
 
+use netsplit_run::internal::sometimes;
 use netsplit_run::{Progress, Session, Tree, file, names, script};
 use netsplit_sim::{EventId, NodeId, Target};
 use std::collections::BTreeSet;
@@ -282,4 +283,58 @@ fn a_ring_has_each_node_at_its_position() {
     let session = played("memory id = 8 - 2 * number(me)\nring id of 8", "", "[nodes]\nnode = 2");
     let netsplit_run::session::Recorded::Run(recording) = session.recorded() else { panic!("it is a run") };
     assert_eq!(recording.world().ring().expect("it has a ring").nodes, [(32_768, NodeId(1)), (49_152, NodeId(0))]);
+}
+
+/// n1 counts to three, and then begins anew.
+const COUNTING: &str = "memory count = 0
+on start { if me == nodes[0] { start timer tick in 10ms } }
+on timer tick { count = (count + 1) % 4; if count > 0 { start timer tick in 10ms } }";
+
+fn seen(session: &dyn Session) -> Vec<(&'static str, u32)> {
+    sometimes::seen(session).into_iter().map(|(name, event)| (name, event.0)).collect()
+}
+
+#[test]
+fn a_sometimes_sees_a_state_of_one_event_and_changes_nothing_in_the_run() {
+    let conditions = "sometimes two { any(node in nodes: node.count == 2) }
+        sometimes four { any(node in nodes: node.count == 4) }
+        sometimes remembered { most == 3 and nodes[0].count == 0 }
+        sometimes alone { len(nodes) < 2 }";
+    let rest = format!("{COUNTING}\nghost most = 0\ninvariant remember {{ most = max(most, nodes[0].count) }}");
+    let plain = played(&rest, "", "[nodes]\nnode = 2");
+    let watched = played(&format!("{conditions}\n{rest}"), "", "[nodes]\nnode = 2");
+    // The nodes start one after the other, which is no moment at which one is alone.
+    assert_eq!(seen(&*watched), [("two", 3), ("remembered", 5)]);
+    assert_eq!((watched.hash(), violated(&*watched)), (plain.hash(), vec![]));
+    assert_eq!(watched.about().lines.len(), plain.about().lines.len());
+}
+
+#[test]
+fn a_sometimes_that_makes_no_sense_is_a_mistake_unless_a_node_is_down() {
+    let crash = "[[timeline]]\nat = '1ms'\ncrash = 's1'";
+    let shop = "kind shop { disk orders = [] }\nkind client { }";
+    let down = played(&format!("{shop}\nsometimes sold {{ shop.orders + [1] == [1, 1] }}"), "", crash);
+    assert_eq!((seen(&*down), violated(&*down)), (vec![], vec![]));
+    for condition in ["shop.orders > 1 + none", "len(shop.orders)", "shop.ordres == none"] {
+        let session = played(&format!("{shop}\nsometimes sold {{ {condition} }}"), "", crash);
+        assert_eq!((seen(&*session), violated(&*session)), (vec![], vec!["no-mistakes"]), "{condition}");
+    }
+}
+
+#[test]
+fn a_wrong_sometimes_or_list_of_values_is_refused_with_what_to_write() {
+    for (script, advice) in [
+        ("sometimes a { }", "one condition"),
+        ("sometimes a { for node in nodes { return true } }", "one condition"),
+        ("sometimes a within 1s { true }", "one condition"),
+        ("sometimes a { true }\nsometimes a { false }", "twice"),
+        ("memory x = 0\nsometimes a { x > 0 }", "write `node.x`"),
+        ("on request pay(token in 3..1) { }", "write a range"),
+        ("on request pay(token in []) { }", "write a range"),
+        ("on pay(token in 1..3) { }", "only the parameters of a request"),
+        ("kind a { on request pay(x in 1..2) { } }\nkind b { on request pay(x in 1..3) { } }", "the same values"),
+    ] {
+        assert!(refused(script, "").contains(advice), "{script}: {}", refused(script, ""));
+    }
+    assert!(refused("", "[config]\nexam = 'sometimes a { true }'").contains("an exam cannot have"));
 }

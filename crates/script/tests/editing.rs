@@ -11,9 +11,16 @@ fn a_contextual_word_is_a_keyword_only_where_it_acts_as_one() {
 }
 
 #[test]
+fn sometimes_is_a_keyword_only_where_it_declares() {
+    let text = "memory sometimes = 1\nsometimes high { nodes[0].sometimes > 1 }\non sometimes { sometimes += 1 }";
+    let keywords: Vec<_> = highlight(text).iter().filter(|it| it.kind == Kind::Keyword).map(|it| it.of(text)).collect();
+    assert_eq!(keywords, ["memory", "sometimes", "nodes", "on"]);
+}
+
+#[test]
 fn completion_knows_kinds_settings_and_bugs_of_an_unfinished_script() {
     let words = vocabulary("setting retry = 1s\nbug forgets breaks x\nkind proxy {\non start { if");
-    for word in ["retry", "forgets", "proxy", "proxies", "eventually", "hash", "sort", "while"] {
+    for word in ["retry", "forgets", "proxy", "proxies", "eventually", "sometimes", "hash", "sort", "while"] {
         assert!(words.iter().any(|known| known == word), "{word}");
     }
 }

@@ -97,6 +97,13 @@ fn a_wrong_invariant_or_request_is_refused_with_its_cause() {
         ("--request", "send(to)", "transfer(to: node)"),
         ("--request", "send(to: server)", "Write node, nodes"),
         ("--request", "send(amount: 5..5)", "Write node, nodes"),
+        ("--request", "send(amount in 5..4)", "Write a range"),
+        ("--request", "send(amount in [])", "Write a range"),
+        ("--request", "send(amount in [0.5])", "whole numbers"),
+        ("--request", r#"send(to in ["{node}"])"#, "placeholder"),
+        ("--eventually", "all nodes.balance == 0", "NAME=CONDITION"),
+        ("--sometimes", "a=all nodes.balance >", "at character 20"),
+        ("--sometimes", "a=no node.balanse > 0", "did you mean"),
         ("--request", "send(type: node)", "already"),
         ("--request", "init", "already"),
         ("--availability", "total", "needs a workload"),
@@ -143,5 +150,75 @@ fn own_requests_are_no_part_of_the_history_and_transcripts_and_exports_have_bodi
     assert!(exported("jsonl").contains(r#""body":{"amount":7,"bytes":"AAEC","label":"for 7"}"#));
     for format in ["mermaid", "perfetto", "shiviz"] {
         assert!(exported(format).contains("receipt(for 7)"), "{format}");
+    }
+}
+
+/// n0 pays n1, which has the money before n0 has parted with it.
+fn payment(name: &str, conditions: &str, faults: &str) -> Output {
+    let text = format!(
+        r#"timeline = [{faults} {{ at = "1s", invoke = "n0", op.send = {{ to = "n1", amount = 30 }} }}]
+        nodes = {{ node = 2 }}
+        protocol = {{ program = {:?}, workload = "none", time-limit = "2s", rate = 0, requests = [{SEND:?}], {conditions} }}"#,
+        *BANK
+    );
+    run(&["run", &file(name, text.as_bytes()), "--quiet"])
+}
+
+#[test]
+fn an_eventually_is_judged_after_a_calm_recovery_and_only_then() {
+    const SUM: &str = "n0.balance + n1.balance == 200";
+    const CUT: &str = r#"{ at = "500ms", cut = ["n1", "n0"] },"#;
+    let healed = |at: &str| format!(r#"{CUT} {{ at = "{at}", heal = true }},"#);
+    for (condition, faults, verdict) in [
+        (SUM, String::new(), "all holds"),
+        (SUM, healed("2s"), "fails"),
+        (SUM, healed("11s"), "unknown"),
+        (SUM, CUT.to_owned(), "unknown"),
+        // It was true at first.
+        ("all nodes.balance == 100", String::new(), "fails"),
+        // A state that no node has reached has never been shown either.
+        ("all nodes.role == closed", String::new(), "fails"),
+    ] {
+        let output = payment("bank-end.toml", &format!("eventually = ['mine={condition}']"), &faults);
+        let said = out(&output) + &err(&output);
+        assert!(last_line(&output).starts_with(&format!("verdict: {verdict}")), "{condition} {faults}: {said}");
+    }
+    assert_eq!(code(&test(&["-w", "echo", "--eventually", "mine=all nodes.balance > 0"])), 2);
+}
+
+#[test]
+fn a_hunt_finds_an_eventually_that_a_lost_message_breaks() {
+    let [calm, found] = ["bank-sum.netsplit", "bank-sum-found.netsplit"].map(|name| file(name, b""));
+    let sum = "sum=n0.balance + n1.balance + n2.balance == 300";
+    assert_eq!(
+        code(&test(&["--eventually", sum, "--request", "send(to: node, amount in [1, 2])", "--save", &calm])),
+        0
+    );
+    let hunt = |only: &str| {
+        run(&["hunt", &calm, "--first", "--threads", "1", "--runs", "30", "--only", only, "--save", &found])
+    };
+    let late = hunt("late");
+    assert_eq!(code(&late), 0, "{}", out(&late));
+    assert!(out(&hunt("lost")).contains("found: sum is violated"));
+    let story = out(&run(&["why", &found]));
+    assert!(story.contains("is still false") && !story.contains("has not answered"), "{story}");
+}
+
+#[test]
+fn a_sometimes_of_a_program_sees_one_event_and_no_node_that_is_down() {
+    let crash = r#"{ at = "1500ms", crash = "n0" },"#;
+    let conditions = "sometimes = ['twice=n0.balance + n1.balance == 230', 'rich=n0.balance > 1000']";
+    let watched = payment("bank-seen.toml", conditions, crash);
+    let said = out(&watched);
+    assert!(said.contains("sometimes twice: seen at #") && said.contains("sometimes rich: not seen"), "{said}");
+    assert_eq!((code(&watched), hash(&watched)), (0, hash(&payment("bank-seen.toml", "sometimes = []", crash))));
+
+    let calm = file("bank-values.netsplit", b"");
+    let request = r#"send(to in ["n1"], amount in 7..7, note in ["a, \"b\"", true])"#;
+    assert_eq!(code(&test(&["--request", request, "--save", &calm])), 0);
+    for (condition, status) in [("n1.balance == 107", 0), ("n0.balance > 100", 1)] {
+        let mine = format!("mine={condition}");
+        let hunt = run(&["hunt", &calm, "--threads", "1", "--runs", "3", "--only", "late", "--sometimes", &mine]);
+        assert_eq!(code(&hunt), status, "{}{}", out(&hunt), err(&hunt));
     }
 }

@@ -17,6 +17,7 @@ mod new_node;
 mod options;
 mod program_history;
 mod programs;
+mod promises;
 mod python;
 mod real_processes;
 mod recordings;

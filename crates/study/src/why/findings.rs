@@ -135,6 +135,10 @@ impl<'a> Findings<'a> {
         if !self.requests.is_empty() {
             return self.requests.clone();
         }
+        // A check of what programs show waits for no answer, and the user's own requests need none.
+        if self.failure.is_liveness && !self.failure.places.is_empty() {
+            return Vec::new();
+        }
         let events = self.failure.events();
         self.outline.record.requests.iter().filter(|it| it.answered.is_none() && events.contains(&it.invoked)).collect()
     }

@@ -52,6 +52,9 @@ fn main() -> Result<(), Error> {
         } else if let Some(timer) = timer.take() {
             node.cancel_timer(timer);
         }
+        // The page draws these fields, and the `sometimes` in scenario.toml reads one.
+        let attempts = state.pending.values().max().unwrap_or(&0);
+        node.show(json!({ "values": state.values.len(), "attempts": attempts }));
     }
     Ok(())
 }

@@ -213,7 +213,10 @@ pub(crate) fn start(app: &App) {
             .options()
             .and_then(|options| program::scenario(&file.name, file.digest, &options))
             .map_err(ErrorMessage::from)
-            .and_then(|scenario| begin(app, scenario))
+            .and_then(|mut scenario| {
+                form.additions().add_to(&mut scenario);
+                begin(app, scenario)
+            })
             .map(|()| app.change_ui(|ui| ui.text = Some(Text::Result))),
     };
     tell(app, started);

@@ -80,7 +80,12 @@ fn outcome(hunt: &HuntState, language: Language) -> Html {
         <>
             <p class="hunt-wanted">{ language.of(word::LOOKING_FOR) }{ " " }{ wanted }</p>
             <p class="find-told" data-hunt-done="">{ language.pick(done) }</p>
-            if hunt.finds.is_empty() && runs > 0 { { nothing_found(hunt, language) } }
+            if hunt.finds.is_empty() && runs > 0 {
+                { nothing_found(hunt, language) }
+                if let Some(parameters) = &hunt.never_repeated {
+                    <p class="hunt-wanted" data-never-repeated="">{ language.pick(parameters.localise()) }</p>
+                }
+            }
         </>
     }
 }

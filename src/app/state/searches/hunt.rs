@@ -7,7 +7,7 @@ use crate::app::state::editor::program;
 use crate::app::state::playing::run::CurrentRun;
 use crate::worker::{Exploration, FoundRun, Limits, Task};
 use netsplit_explore::hunt::{FaultBudget, PointCoverage};
-use netsplit_explore::internal::{NotGreen, RunsWithoutVerdict, runs_without_verdict, why_not_green};
+use netsplit_explore::internal::{NeverRepeated, NotGreen, RunsWithoutVerdict, runs_without_verdict, why_not_green};
 use netsplit_explore::unreached::Unreached;
 use netsplit_scenario::link::Link;
 use netsplit_scenario::{Cursor, Scenario, Tree, file};
@@ -29,6 +29,8 @@ pub(crate) struct HuntState {
     pub without_verdict: Vec<RunsWithoutVerdict>,
     /// Why it would be no good news if nothing were found.
     pub not_green: Vec<NotGreen>,
+    /// The parameters of requests that never get a value twice.
+    pub never_repeated: Option<NeverRepeated>,
     /// What may go wrong in a run, if somebody has said so.
     pub budget: Option<FaultBudget>,
     /// How much may happen in the next exploration.
@@ -127,6 +129,7 @@ impl HuntState {
         (self.unreached, self.points, self.without_verdict, self.not_green) = Default::default();
         (self.begun, self.took) = (browser::now(), 0.0);
         self.of = Some(session.scenario().clone());
+        self.never_repeated = NeverRepeated::of(session.scenario());
         self.origin = run.branches().current();
         self.interventions = session.interventions().to_vec();
         self.interventions.extend(switch.clone());

@@ -41,6 +41,11 @@ const STAYS: Words = words(
 const DELETE: Words = words("Delete them", "删除它们");
 const READING: Words = words("Reading the program…", "正在读取程序……");
 const ANYWAY: Words = words("Run it anyway", "仍然运行");
+const OWN_CHECKS: Words = words("Your own requests and checks", "自定义请求与检查");
+const OWN_CHECKS_HOW: Words = words(
+    "Write one on each line. A check is a name, =, and a condition on the state that the nodes show.",
+    "每行写一条。检查由名称、= 和一个关于节点所显示状态的条件组成。",
+);
 const NO_FAULTS: Words = words("none", "无");
 
 #[component]
@@ -184,16 +189,7 @@ fn differing(app: &App, chosen: &ProgramFile, wanted: &WantedRun, language: Lang
 fn options(app: &App, language: Language) -> Html {
     let form = &app.state().programs.form;
     let one = |field: Field| {
-        let app = app.clone();
-        // A `select` has a value and sends this event, too.
-        let oninput = Callback::from(move |event: InputEvent| {
-            let text = event.target_unchecked_into::<HtmlInputElement>().value();
-            app.change(|state| {
-                state.programs.form.set(field, text);
-                state.programs.form.remember();
-                state.programs.wrong = None;
-            });
-        });
+        let oninput = on_input(app, field);
         let (value, choices) = (form.get(field), field.choices());
         let option = |choice: &&'static str| {
             let label = if choice.is_empty() { language.of(NO_FAULTS) } else { choice };
@@ -218,7 +214,8 @@ fn options(app: &App, language: Language) -> Html {
     };
     html! {
         <form class="program-options" {onsubmit}>
-            <div class="program-fields">{ for Field::ALL.into_iter().filter(|field| form.shows(*field)).map(one) }</div>
+            <div class="program-fields">{ for Field::SINGLE.into_iter().filter(|field| form.shows(*field)).map(one) }</div>
+            <OwnChecks />
             <div class="form-actions">
                 <button type="submit" class="button primary" data-action="run-program">
                     { icon(Icon::Play) }<span>{ language.of(word::RUN_IT) }</span>
@@ -226,4 +223,42 @@ fn options(app: &App, language: Language) -> Html {
             </div>
         </form>
     }
+}
+
+/// The fields for the person's own requests and conditions.
+#[component]
+fn OwnChecks() -> Html {
+    let app = use_app();
+    let state = app.state();
+    let (form, language) = (&state.programs.form, state.ui.language);
+    // What is left from another program must not act unseen. After that, the person opens and closes it.
+    let begins_open = *use_state(|| !form.additions().is_empty());
+    let one = |(field, example): (Field, &'static str)| {
+        html! {
+            <label class="log-field"><span>{ language.of(field.label()) }</span>
+                <textarea class="field mono" name={field.flag()} rows="2" spellcheck="false" autocapitalize="off" placeholder={example}
+                    value={form.get(field).to_owned()} oninput={on_input(&app, field)} />
+            </label>
+        }
+    };
+    html! {
+        <details class="program-own" open={begins_open}>
+            <summary>{ language.of(OWN_CHECKS) }</summary>
+            <p class="faint">{ language.of(OWN_CHECKS_HOW) }</p>
+            { for Field::OWN.map(one) }
+        </details>
+    }
+}
+
+fn on_input(app: &App, field: Field) -> Callback<InputEvent> {
+    let app = app.clone();
+    // A `select` and a `textarea` have a value and send this event, too.
+    Callback::from(move |event: InputEvent| {
+        let text = event.target_unchecked_into::<HtmlInputElement>().value();
+        app.change(|state| {
+            state.programs.form.set(field, text);
+            state.programs.form.remember();
+            state.programs.wrong = None;
+        });
+    })
 }

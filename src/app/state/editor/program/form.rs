@@ -1,6 +1,8 @@
 //! The options of a test as people type them. They are those of `netsplit test`, and the browser remembers them.
 
 use crate::app::browser;
+use netsplit_scenario::internal::Additions;
+use netsplit_scenario::program::maelstrom::internal::workload_name;
 use netsplit_scenario::program::maelstrom::{Consistency, Test, Topology, Workload};
 use netsplit_scenario::program::{Nemesis, Options};
 use netsplit_text::{Bilingual, Localise, Words, told, words};
@@ -19,11 +21,15 @@ pub(crate) enum Field {
     Faults,
     Topology,
     Consistency,
+    Invariants,
+    Eventually,
+    Sometimes,
+    Requests,
 }
 
 impl Field {
-    /// All of them, in the order of the form.
-    pub const ALL: [Field; 9] = [
+    /// Those with one value, in the order of the form.
+    pub const SINGLE: [Field; 9] = [
         Field::Workload,
         Field::Faults,
         Field::Nodes,
@@ -33,6 +39,14 @@ impl Field {
         Field::Latency,
         Field::Topology,
         Field::Consistency,
+    ];
+
+    /// Those with an entry on each line, and an example of each: the person's own conditions and requests.
+    pub const OWN: [(Field, &'static str); 4] = [
+        (Field::Requests, "put(value in 1..100)"),
+        (Field::Invariants, "no-debt=all nodes.balance >= 0"),
+        (Field::Eventually, "agree=no pair with a.max != b.max"),
+        (Field::Sometimes, "raised=some node.max > 0"),
     ];
 
     /// The flag of `netsplit test`, the value to begin with, and the label.
@@ -49,6 +63,16 @@ impl Field {
             Field::Consistency => {
                 ("consistency-models", Consistency::StrictSerializable.name(), words("Consistency model", "一致性模型"))
             }
+            Field::Invariants => {
+                ("invariant", "", words("Invariants: true after every event", "不变式：每个事件之后都成立"))
+            }
+            Field::Eventually => {
+                ("eventually", "", words("Eventually: true after the recovery", "最终（eventually）：恢复期结束时成立"))
+            }
+            Field::Sometimes => {
+                ("sometimes", "", words("Sometimes: a search must see it true", "有时（sometimes）：搜索须见到它成立"))
+            }
+            Field::Requests => ("request", "", words("Requests", "请求")),
         }
     }
     /// Its flag in `netsplit test`, without the dashes.
@@ -59,26 +83,27 @@ impl Field {
     pub fn label(self) -> Words {
         self.about().2
     }
-    /// The values to choose from; none for a number.
+    /// The values to choose from; none for a number or a text.
     pub fn choices(self) -> Vec<&'static str> {
         match self {
-            Field::Workload => Workload::ALL.iter().map(|it| it.name()).collect(),
+            Field::Workload => Workload::ALL.iter().map(|it| it.name()).chain([workload_name(None)]).collect(),
             Field::Faults => [""].into_iter().chain(Nemesis::ALL.iter().map(|it| it.name())).collect(),
             Field::Topology => Topology::ALL.iter().map(|it| it.name()).collect(),
             Field::Consistency => Consistency::ALL.iter().map(|it| it.name()).collect(),
             Field::Nodes | Field::Clients | Field::TimeLimit | Field::Rate | Field::Latency => Vec::new(),
+            Field::Invariants | Field::Eventually | Field::Sometimes | Field::Requests => Vec::new(),
         }
     }
 }
 
 /// The text of each field.
 #[derive(Clone, PartialEq, Eq)]
-pub(crate) struct Form([String; Field::ALL.len()]);
+pub(crate) struct Form([String; Field::SINGLE.len() + Field::OWN.len()]);
 
 impl Default for Form {
     fn default() -> Form {
         let mut form = Form(Default::default());
-        Field::ALL.into_iter().for_each(|field| form.0[field as usize] = field.about().1.to_owned());
+        Field::SINGLE.into_iter().for_each(|field| form.0[field as usize] = field.about().1.to_owned());
         form
     }
 }
@@ -86,7 +111,15 @@ impl Default for Form {
 impl Form {
     /// As the person left it.
     pub fn recalled() -> Form {
-        browser::recall(KEY).and_then(|text| serde_json::from_str(&text).ok()).map(Form).unwrap_or_default()
+        Form::from_stored(&browser::recall(KEY).unwrap_or_default())
+    }
+    /// Earlier releases have stored fewer fields.
+    fn from_stored(stored: &str) -> Form {
+        let mut form = Form::default();
+        for (field, text) in form.0.iter_mut().zip(serde_json::from_str::<Vec<String>>(stored).unwrap_or_default()) {
+            *field = text;
+        }
+        form
     }
     /// Keeps it for later visits.
     pub fn remember(&self) {
@@ -104,14 +137,27 @@ impl Form {
     /// Whether a field matters for the chosen workload.
     pub fn shows(&self, field: Field) -> bool {
         match field {
-            Field::Topology => self.workload() == Workload::Broadcast,
-            Field::Consistency => matches!(self.workload(), Workload::TxnRwRegister | Workload::TxnListAppend),
+            Field::Topology => self.workload() == Some(Workload::Broadcast),
+            Field::Consistency => matches!(self.workload(), Some(Workload::TxnRwRegister | Workload::TxnListAppend)),
             _ => true,
         }
     }
 
-    fn workload(&self) -> Workload {
-        Workload::named(self.get(Field::Workload)).unwrap_or(Workload::Broadcast)
+    fn workload(&self) -> Option<Workload> {
+        let name = self.get(Field::Workload);
+        (name != workload_name(None)).then(|| Workload::named(name).unwrap_or(Workload::Broadcast))
+    }
+
+    /// The person's own conditions and requests. The start of the run says what is wrong with them.
+    pub fn additions(&self) -> Additions {
+        let lines =
+            |field| self.get(field).lines().map(str::trim).filter(|it| !it.is_empty()).map(str::to_owned).collect();
+        Additions {
+            invariants: lines(Field::Invariants),
+            eventually: lines(Field::Eventually),
+            sometimes: lines(Field::Sometimes),
+            requests: lines(Field::Requests),
+        }
     }
 
     fn number(&self, field: Field, least: u16) -> Result<u32, Bilingual> {
@@ -128,7 +174,8 @@ impl Form {
 
     /// The options, or what is wrong with the first field that has a mistake.
     pub fn options(&self) -> Result<Options, Bilingual> {
-        let mut test = Test::new(self.workload());
+        let mut test = Test::new(self.workload().unwrap_or(Workload::Echo));
+        test.set_workload(self.workload());
         test.nodes = self.number(Field::Nodes, 1)?;
         test.concurrency = test.nodes * self.number(Field::Clients, 1)?;
         test.time_limit = u64::from(self.number(Field::TimeLimit, 1)?) * 1_000_000;
@@ -158,5 +205,13 @@ mod tests {
             form.set(Field::Rate, rubbish.to_owned());
             assert!(form.options().is_err_and(|reason| reason.en.starts_with("Requests per second:")), "{rubbish}");
         }
+    }
+
+    #[test]
+    fn a_stored_form_of_an_earlier_release_keeps_its_values() {
+        let form = Form::from_stored(r#"["g-set","3","1","20","10","100","kill","grid","serializable"]"#);
+        assert_eq!((form.get(Field::Nodes), form.get(Field::Faults)), ("3", "kill"));
+        assert!(form.additions().is_empty());
+        assert!(Form::from_stored("rubbish") == Form::default());
     }
 }
