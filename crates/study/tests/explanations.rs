@@ -79,8 +79,12 @@ fn of_gallery(name: &str) -> Scenario {
 }
 
 fn of_script(script: &str, timeline: &str) -> Scenario {
+    of_nodes(2, script, timeline)
+}
+
+fn of_nodes(nodes: u16, script: &str, timeline: &str) -> Scenario {
     let text = format!(
-        "until = \"3s\"\ntimeline = [{timeline}]\n[protocol]\nscript = '''\n{script}'''\n[nodes]\nnode = 2\n[network]\nlatency = \"10ms\"\n"
+        "until = \"3s\"\ntimeline = [{timeline}]\n[protocol]\nscript = '''\n{script}'''\n[nodes]\nnode = {nodes}\n[network]\nlatency = \"10ms\"\n"
     );
     file::parse(&text).unwrap_or_else(|error| panic!("{error}"))
 }
@@ -780,9 +784,7 @@ fn with_a_late_loan() -> Explanation {
         { at = "90ms", deliver = { from = "n2", to = "n1", nth = 0 } },
         { at = "91ms", deliver = { from = "n3", to = "n1", nth = 0 } },
         { at = "95ms", deliver = { from = "n1", to = "n2", nth = 0 } }"#;
-    let mut scenario = of_script(LENT, moves);
-    scenario.nodes.insert("node".to_owned(), 3);
-    explained(scenario, "all_back").1
+    explained(of_nodes(3, LENT, moves), "all_back").1
 }
 
 #[test]
@@ -806,11 +808,11 @@ fn a_message_that_another_type_overtakes_is_not_called_older() {
 
 /// n1 gives up on n2 if its answer takes 200 ms. n2 notes the question first.
 const IMPATIENT: &str = "\
-disk asked = false
+disk was_asked = false
 memory gave_up = false
 on start { if me == nodes[0] { send ping() to peers
     start timer patience in 200ms } }
-on ping() from asker { asked = true
+on ping() from asker { was_asked = true
     send pong() to asker }
 on pong() { stop timer patience }
 on timer patience { gave_up = true }
