@@ -19,7 +19,7 @@ pub(crate) use known_bug::BugTask;
 pub(crate) use news::{Exploration, FoundRun, Scope, SearchReport};
 pub use news::{Extent, Limits};
 pub use released::{Coverage, Found, SearchNews};
-pub(crate) use retest::{RetestAnswer, RetestNews, RetestTask, RetestVerdict};
+pub(crate) use retest::{RetestAnswer, RetestNews, RetestStage, RetestTask, RetestVerdict};
 pub(crate) use test_outcome::TestOutcome;
 
 /// For the page's `main` and `www/worker.js`. It may change in any release.

@@ -2,7 +2,7 @@
 
 use super::news::{Pace, tell};
 use js_sys::Function;
-use netsplit_explore::internal::retest::{Answer, retest};
+use netsplit_explore::internal::retest::{Answer, Retester, Stage};
 use netsplit_scenario::internal::held;
 use netsplit_scenario::{Scenario, program};
 use netsplit_sim::EventId;
@@ -17,14 +17,27 @@ pub(crate) struct RetestTask {
     pub find: Scenario,
     /// The same with the edited code.
     pub changed: Scenario,
+    /// The units of work, as for `--work`.
+    pub work: u32,
 }
 
 /// A worker's report on a retest.
 #[derive(Serialize, Deserialize)]
 pub(crate) enum RetestNews {
-    /// The number of runs so far.
-    Tried(u32),
+    Reached(RetestStage),
     Answered(RetestAnswer),
+}
+
+/// A [`Stage`], on its way to the page.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub(crate) enum RetestStage {
+    #[default]
+    Starting,
+    /// The number of runs so far.
+    Following(u32),
+    /// The percentage of the fresh hunt that is done.
+    Hunting(u32),
+    Shrinking,
 }
 
 /// The result of a retest, on its way to the page.
@@ -45,7 +58,11 @@ pub(crate) enum RetestVerdict {
     StillFails,
     OtherFailure,
     Gone,
-    /// The find cannot be followed, or the retest has ended with an error.
+    /// It is gone, but some code no longer runs.
+    GoneWithIdleCode,
+    /// There were too few runs. This work should be enough.
+    NeedsWork(u32),
+    /// The find cannot be followed, the hunt is not green, or the retest has ended with an error.
     Unknown,
 }
 
@@ -68,25 +85,36 @@ pub(super) fn work(task: RetestTask, say: &Function) {
     tell(say, &RetestNews::Answered(answer));
 }
 
-fn answer(RetestTask { find, changed }: RetestTask, say: &Function) -> Result<RetestAnswer, Bilingual> {
+fn answer(RetestTask { find, changed, work }: RetestTask, say: &Function) -> Result<RetestAnswer, Bilingual> {
     // Only the edited program comes with the task.
     if let Some(bundle) = held::bundle_of(&find) {
         program::add_program(bundle.into()).map_err(|refusal| program::refused(&refusal))?;
     }
     let mut pace = Pace::begin();
-    let mut progress = |runs| {
-        if pace.is_due() {
-            tell(say, &RetestNews::Tried(runs));
+    let mut told = RetestStage::Starting;
+    let mut progress = |stage| {
+        let stage = match stage {
+            Stage::Following(runs) => RetestStage::Following(runs),
+            Stage::Hunting(percent) => RetestStage::Hunting(percent),
+            Stage::Shrinking(_) => RetestStage::Shrinking,
+        };
+        // The provisional answer does not wait for the next report.
+        if stage != told && (stage == RetestStage::Hunting(0) || pace.is_due()) {
+            told = stage;
+            tell(say, &RetestNews::Reached(stage));
         }
         true
     };
-    let result = retest(&find, &changed, &mut progress).map_err(|error| error.localise())?;
+    let result =
+        Retester::new(work, true).retest(&find, &changed, None, &mut progress).map_err(|error| error.localise())?;
     let Bilingual { en, zh } = result.localise();
     let verdict = match result.answer {
         Answer::StillFails => RetestVerdict::StillFails,
         Answer::OtherFailure(_) => RetestVerdict::OtherFailure,
-        Answer::Gone => RetestVerdict::Gone,
-        Answer::CannotFollow => RetestVerdict::Unknown,
+        Answer::Gone if result.idle_code.is_empty() => RetestVerdict::Gone,
+        Answer::Gone => RetestVerdict::GoneWithIdleCode,
+        Answer::TooFewRuns { needed } => RetestVerdict::NeedsWork(needed),
+        Answer::CannotFollow | Answer::NotGreen(_) | Answer::WeakerChecks => RetestVerdict::Unknown,
     };
     // The page finds the task and the drafts by these.
     let Scenario { name, prose, prose_zh, .. } = changed;

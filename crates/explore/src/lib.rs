@@ -29,6 +29,8 @@ pub mod internal {
 
     /// Asks whether a find still fails after its code has changed.
     pub mod retest {
-        pub use crate::retest::{Answer, Difference, Retest, RetestError, retest};
+        pub use crate::retest::{
+            Answer, ChangedCheck, Difference, IdleCode, Retest, RetestError, Retester, Stage, USUAL_WORK,
+        };
     }
 }

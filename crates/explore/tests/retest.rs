@@ -1,7 +1,7 @@
 //! A find survives an edit that mends nothing, and only a fix makes it go.
 
 use netsplit_explore::hunt::{FaultKind, Hunter};
-use netsplit_explore::internal::retest::{Answer, Retest, RetestError, retest};
+use netsplit_explore::internal::retest::{Answer, Retest, RetestError, Retester, Stage};
 use netsplit_scenario::{Scenario, file, open, script};
 
 /// A sender repeats an order until it is confirmed. The bug: the receiver carries out the repeat, too.
@@ -19,6 +19,9 @@ const FIX: (&str, &str) = ("paid += 1", "paid = 1");
 const PAY: &str = "{ at = '1ms', invoke = 's1', op.pay = {} }";
 const DROP: &str = "{ at = '12ms', drop = { from = 'r1', to = 's1', nth = 0 } }";
 const DELAY: &str = "{ at = '12ms', delay = { from = 'r1', to = 's1', nth = 0, by = '85ms' } }";
+
+/// These scripts are small, so a part of the usual work is enough.
+const WORK: u32 = 5;
 
 type Edit<'a> = &'a [(&'a str, &'a str)];
 
@@ -50,7 +53,11 @@ fn edited(find: &Scenario, edit: Edit) -> Scenario {
 }
 
 fn retested(find: &Scenario, edit: Edit) -> Retest {
-    retest(find, &edited(find, edit), &mut |_| true).unwrap()
+    retested_with(&mut Retester::new(WORK, false), find, edit)
+}
+
+fn retested_with(retester: &mut Retester, find: &Scenario, edit: Edit) -> Retest {
+    retester.retest(find, &edited(find, edit), None, &mut |_| true).unwrap()
 }
 
 fn fails(scenario: &Scenario) -> bool {
@@ -100,7 +107,7 @@ fn a_fix_is_told_with_the_step_at_which_it_acts() {
         let result = retested(&orders(DROP, ""), &[edit]);
         let difference = result.difference.unwrap();
         assert_eq!((result.answer, difference.step.0, &*difference.text.en), (Answer::Gone, step, text));
-        assert!(result.runs > 100);
+        assert!(result.near_runs >= 50 && result.hunted_runs >= 50);
     }
 }
 
@@ -171,8 +178,13 @@ fn another_failure_is_told_as_that() {
 fn a_run_that_holds_or_a_search_that_is_stopped_has_no_answer() {
     let find = orders(DROP, "");
     let mended = edited(&find, &[FIX]);
-    assert_eq!(retest(&mended, &find, &mut |_| true), Err(RetestError::Holds));
-    assert_eq!(retest(&find, &mended, &mut |runs| runs < 3), Err(RetestError::Stopped));
+    let mut retester = Retester::new(WORK, false);
+    assert_eq!(retester.retest(&mended, &find, None, &mut |_| true), Err(RetestError::Holds));
+    let stops: [fn(Stage) -> bool; 2] =
+        [|stage| matches!(stage, Stage::Following(3)), |stage| matches!(stage, Stage::Hunting(10..))];
+    for stops in stops {
+        assert_eq!(retester.retest(&find, &mended, None, &mut |stage| !stops(stage)), Err(RetestError::Stopped));
+    }
 }
 
 #[test]

@@ -53,8 +53,10 @@ pub mod internal {
     pub use crate::sweep::early_timeouts::early_timeouts;
     pub use crate::sweep::excess::{NetworkExcess, is_out_of_order};
     pub use crate::sweep::hand_back::hand_back;
-    pub use crate::sweep::replay::{cut_short, first_flaw_kind};
-    pub use crate::sweep::shrink::{Scope, open_branch, shrink_within, shrinking_gave_up, smallest_within};
+    pub use crate::sweep::replay::{cut_short, first_flaw_kind, work_of_start};
+    pub use crate::sweep::shrink::{
+        Scope, can_lose_nodes, open_branch, shrink_within, shrinking_gave_up, smallest_within,
+    };
     pub use crate::sweep::storm::unused_values;
     pub use crate::synonyms::documents::Document;
     pub use crate::synonyms::rank::ranked;

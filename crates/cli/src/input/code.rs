@@ -56,6 +56,14 @@ impl Code {
         Ok(Code { path: path.to_owned(), source })
     }
 
+    /// The scenario that the code came in, if it did.
+    pub fn scenario(&self) -> Option<&Scenario> {
+        match &self.source {
+            Source::Scenario(input) => Some(&input.scenario),
+            Source::Program(_) | Source::Script(_) => None,
+        }
+    }
+
     /// The file that the script stands in, and the number of lines above it there.
     pub(super) fn script_in(&self) -> Option<(String, u32)> {
         match &self.source {

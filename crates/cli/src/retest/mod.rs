@@ -10,7 +10,7 @@ use crate::patience::{self, Patience};
 use crate::progress::{self, Status};
 use crate::{CommandError, ExitStatus, programs, remark};
 use finds::Find;
-use netsplit_explore::internal::retest::{self, RetestError};
+use netsplit_explore::internal::retest::{RetestError, Retester, Stage};
 use netsplit_study::sweep::link_to;
 use netsplit_text::Localise;
 use report::{Outcome, Report};
@@ -28,8 +28,9 @@ pub fn retest(how: &RetestArgs, out: &mut impl Write) -> Result<ExitStatus, Comm
     let is_suite = finds.len() > 1 || finds.iter().any(|find| !how.finds.contains(&find.run));
     let patience = patience::until_interrupted(None);
     let mut report = Report::new(finds.len(), is_suite, how.json);
+    let mut retester = Retester::new(how.work, !how.no_shrink);
     for find in &finds {
-        match retest_one(find, &code, destination.as_ref(), &patience) {
+        match retest_one(&mut retester, find, &code, destination.as_ref(), &patience) {
             Ok(Some(outcome)) => {
                 let saved = destination.as_ref().map_or(Ok(None), |it| it.save(find, &outcome));
                 // A full disk must not hide the answer.
@@ -49,6 +50,7 @@ pub fn retest(how: &RetestArgs, out: &mut impl Write) -> Result<ExitStatus, Comm
 
 /// Returns nothing after Ctrl-C.
 fn retest_one(
+    retester: &mut Retester,
     find: &Find,
     code: &Code,
     destination: Option<&Destination>,
@@ -60,8 +62,14 @@ fn retest_one(
         destination.check(&changed)?;
     }
     let mut status = Status::also_in_logs();
-    let result = retest::retest(&own, &changed, &mut |runs| {
-        status.show(format_args!("retesting {}: {runs} runs", find.name));
+    let result = retester.retest(&own, &changed, code.scenario(), &mut |stage| {
+        match stage {
+            Stage::Following(runs) => status.show(format_args!("retesting {}: {runs} runs", find.name)),
+            Stage::Hunting(percent) => {
+                status.show(format_args!("retesting {}: the runs near it hold; hunting afresh, {percent}%", find.name));
+            }
+            Stage::Shrinking(shrinking) => status.show_shrinking(shrinking),
+        }
         !patience.is_interrupted()
     });
     progress::clear();

@@ -3,7 +3,8 @@
 use super::finds::Find;
 use crate::input::InputError;
 use crate::{CommandError, ExitStatus, remark};
-use netsplit_explore::internal::retest::{Answer, Retest};
+use netsplit_explore::internal::NotGreen;
+use netsplit_explore::internal::retest::{Answer, ChangedCheck, IdleCode, Retest};
 use netsplit_text::{Localise, line};
 use serde_json::{Value, json};
 use std::io::{self, Write};
@@ -19,7 +20,19 @@ pub struct Outcome {
 impl Outcome {
     /// Whether that run fails.
     pub fn fails(&self) -> bool {
-        matches!(self.retest.answer, Answer::StillFails | Answer::OtherFailure(_))
+        self.retest.answer.fails()
+    }
+
+    /// The answer, with the option that it calls for.
+    fn text(&self) -> String {
+        let text = self.retest.localise().en;
+        match self.retest.answer {
+            Answer::TooFewRuns { needed } => format!("{text} Give it more with --work {needed}."),
+            _ if self.retest.more_nodes.is_some() => {
+                format!("{text} To hunt with other nodes, give --program a scenario that has [nodes].")
+            }
+            _ => text,
+        }
     }
 
     fn in_json(&self, find: &Find, answer: &str, saved: Option<&Path>) -> Value {
@@ -27,10 +40,19 @@ impl Outcome {
         let other = if let Answer::OtherFailure(other) = &retest.answer { Some(&other.en) } else { None };
         let difference =
             retest.difference.as_ref().map(|it| json!({ "step": it.step, "event": it.event, "text": it.text.en }));
+        let idle = |it: &IdleCode| json!({ "handler": it.handler, "line": it.line, "statement": it.statement });
+        let check = |it: &ChangedCheck| json!({ "name": it.name, "removed": it.is_removed });
+        let not_green = match &retest.answer {
+            Answer::NotGreen(reasons) => reasons.iter().map(NotGreen::name).collect(),
+            Answer::WeakerChecks => vec!["weaker-checks"],
+            _ => Vec::new(),
+        };
         json!({
-            "find": find.run, "answer": answer, "text": retest.localise().en, "failure": retest.failure.en,
-            "other-failure": other, "difference": difference, "runs": retest.runs, "link": link,
-            "saved": saved.map(Path::to_string_lossy),
+            "find": find.run, "answer": answer, "text": self.text(), "failure": retest.failure.en,
+            "other-failure": other, "difference": difference, "runs": retest.near_runs + retest.hunted_runs,
+            "hunted-runs": retest.hunted_runs, "no-longer-runs": Vec::from_iter(retest.idle_code.iter().map(idle)),
+            "changed-checks": Vec::from_iter(retest.changed_checks.iter().map(check)), "not-green": not_green,
+            "link": link, "saved": saved.map(Path::to_string_lossy),
         })
     }
 }
@@ -46,6 +68,8 @@ pub struct Report {
     still_failing: usize,
     other_failures: usize,
     not_followed: usize,
+    too_few_runs: usize,
+    unknown: usize,
     errors: usize,
 }
 
@@ -67,6 +91,8 @@ impl Report {
             Answer::StillFails => (&mut self.still_failing, "still-fails"),
             Answer::OtherFailure(_) => (&mut self.other_failures, "other-failure"),
             Answer::CannotFollow => (&mut self.not_followed, "cannot-follow"),
+            Answer::TooFewRuns { .. } => (&mut self.too_few_runs, "too-few-runs"),
+            Answer::NotGreen(_) | Answer::WeakerChecks => (&mut self.unknown, "unknown"),
         };
         *count += 1;
         if self.is_json {
@@ -76,7 +102,7 @@ impl Report {
         if self.is_suite {
             write!(out, "{}: ", line(&find.name))?;
         }
-        writeln!(out, "{}", line(&outcome.retest.localise().en))?;
+        writeln!(out, "{}", line(&outcome.text()))?;
         if outcome.fails() {
             writeln!(out, "  {}", outcome.link)?;
         }
@@ -98,8 +124,9 @@ impl Report {
 
     /// Prints the totals. All is well only if every find is gone.
     pub fn conclude(self, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
-        let Report { finds, gone, still_failing, other_failures, not_followed, errors, .. } = self;
-        let stopped = finds - gone - still_failing - other_failures - not_followed - errors;
+        let Report { finds, gone, still_failing, other_failures, not_followed, too_few_runs, unknown, errors, .. } =
+            self;
+        let stopped = finds - gone - still_failing - other_failures - not_followed - too_few_runs - unknown - errors;
         let mut totals = json!({ "finds": finds });
         let mut clauses = Vec::new();
         for (count, key, words) in [
@@ -107,6 +134,8 @@ impl Report {
             (still_failing, "still-fails", "still failing"),
             (other_failures, "other-failure", "failing in another way"),
             (not_followed, "cannot-follow", "cannot be followed"),
+            (too_few_runs, "too-few-runs", "with too few runs"),
+            (unknown, "unknown", "unknown"),
             (errors, "error", "cannot be retested"),
             (stopped, "stopped", "stopped"),
         ] {

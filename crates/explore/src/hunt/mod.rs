@@ -327,6 +327,16 @@ impl Hunter {
         covered
     }
 
+    /// The [work](netsplit_study::sweep::work) so far.
+    pub(crate) fn work(&self) -> u64 {
+        self.work
+    }
+
+    /// What may go wrong in its runs.
+    pub(crate) fn allowance(&self) -> &Allowance {
+        &self.allowance
+    }
+
     /// Whether nothing of a catch's kind was told yet.
     pub fn is_new(&self, catch: &Catch) -> bool {
         !self.told.contains_key(&catch.subject())

@@ -1,8 +1,14 @@
 //! The result of a retest, and its sentences for the command and the page.
 
+use super::losses::{ChangedCheck, IdleCode};
+use crate::hunt::not_green::NotGreen;
 use netsplit_scenario::{Scenario, Unplayable};
 use netsplit_sim::EventId;
-use netsplit_text::{Bilingual, Localise, told};
+use netsplit_study::sweep::Shrinking;
+use netsplit_text::{Bilingual, Localise, grouped, told};
+
+/// A sentence names this many pieces of idle code at most.
+const MOST_NAMED: usize = 4;
 
 /// The result of a retest.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -11,12 +17,20 @@ pub struct Retest {
     pub failure: Bilingual,
     /// Whether that is still so.
     pub answer: Answer,
-    /// Where the changed code first acts differently, if the find is gone or cannot be followed.
+    /// Where the changed code first acts differently, if no run fails.
     pub difference: Option<Difference>,
     /// What the run that fails has asked for, if the simulation lacks it.
     pub remark: Option<Bilingual>,
-    /// The number of runs that were tried.
-    pub runs: u32,
+    /// The number of runs near the find.
+    pub near_runs: u64,
+    /// The number of runs of fresh hunts. A hunt begins only if no run near the find fails.
+    pub hunted_runs: u64,
+    /// The number of nodes in the run that fails, if the find has fewer.
+    pub more_nodes: Option<usize>,
+    /// The code that ran before the edit and no longer does, if no run fails.
+    pub idle_code: Vec<IdleCode>,
+    /// The checks that the edit has removed or changed, if no run fails.
+    pub changed_checks: Vec<ChangedCheck>,
     /// A run of the changed code: the one that fails, or else the one that follows the find.
     pub run: Scenario,
 }
@@ -32,6 +46,33 @@ pub enum Answer {
     Gone,
     /// No run fails, but none has come close enough to the find to tell.
     CannotFollow,
+    /// No run fails, but the work has paid for too few.
+    TooFewRuns {
+        /// The work that should be enough.
+        needed: u32,
+    },
+    /// No run fails, but the fresh hunt is not green for these reasons.
+    NotGreen(Vec<NotGreen>),
+    /// No run fails, but the edit has taken away a check that would tell a fix from code that does nothing.
+    WeakerChecks,
+}
+
+impl Answer {
+    /// Whether a run of the changed code fails.
+    pub fn fails(&self) -> bool {
+        matches!(self, Answer::StillFails | Answer::OtherFailure(_))
+    }
+}
+
+/// How far a retest has come.
+#[derive(Clone, Copy, Debug)]
+pub enum Stage {
+    /// It has tried this number of runs near the find.
+    Following(u32),
+    /// All of those hold, and this percentage of the fresh hunt is done.
+    Hunting(u32),
+    /// The hunt has found a failure.
+    Shrinking(Shrinking),
 }
 
 /// The first step of a find at which the changed code acts differently.
@@ -48,36 +89,101 @@ pub struct Difference {
 impl Localise for Retest {
     fn localise(&self) -> Bilingual {
         let failure = &self.failure;
-        let runs = self.runs;
-        let mut place = Bilingual::default();
-        if let Some(Difference { step, text, .. }) = &self.difference {
-            place = told!([text], " At step {step}, {text}.", "在步骤 {step}，{text}。");
-        }
-        let mut remark = Bilingual::default();
-        if let Some(text) = &self.remark {
-            remark = told!([text], " {text}.", "{text}。");
-        }
+        let (place, origin, losses, runs) = (self.place(), self.origin(), self.losses(), self.runs());
         match &self.answer {
             Answer::StillFails => {
-                told!([failure, remark], "It still fails: {failure}.{remark}", "仍然失败：{failure}。{remark}")
+                told!([failure, origin], "It still fails: {failure}.{origin}", "仍然失败：{failure}。{origin}")
             }
             Answer::OtherFailure(other) => {
                 told!(
-                    [other, remark],
-                    "It fails in another way: {other}.{remark}",
-                    "以另一种方式失败：{other}。{remark}"
+                    [other, origin],
+                    "It fails in another way: {other}.{origin}",
+                    "以另一种方式失败：{other}。{origin}"
                 )
             }
-            Answer::Gone => {
-                told!([place], "It is gone.{place} Runs tried: {runs}.", "问题已消失。{place}已尝试 {runs} 次运行。")
-            }
+            Answer::Gone if self.idle_code.is_empty() => told!(
+                [place, losses, runs],
+                "It is gone.{losses}{place} Runs tried: {runs}.",
+                "问题已消失。{losses}{place}已尝试的运行：{runs}。"
+            ),
+            Answer::Gone => told!(
+                [place, losses, runs],
+                "It is gone, but the code does less than before.{losses}{place} Runs tried: {runs}.",
+                "问题已消失，但代码做的事比以前少。{losses}{place}已尝试的运行：{runs}。"
+            ),
             Answer::CannotFollow if self.difference.is_none() => told!(
                 "It cannot be followed. The find depends on its exact times: even its own code holds when it follows the steps.",
                 "无法重走这次运行。它依赖于精确的时间：即使用原来的代码重走这些步骤，也不会失败。"
             ),
             Answer::CannotFollow => told!([place], "It cannot be followed.{place}", "无法重走这次运行。{place}"),
+            Answer::TooFewRuns { .. } => told!(
+                [runs],
+                "There are too few runs to tell. None fails, but the work was enough for only {runs}.",
+                "运行太少，无法判断。没有运行失败，但工作量只够：{runs}。"
+            ),
+            Answer::NotGreen(reasons) => {
+                let reasons = joined(reasons.iter().map(Localise::localise));
+                told!(
+                    [reasons, losses],
+                    "It is unknown. No run fails, but {reasons}.{losses}",
+                    "结果未知。没有运行失败，但{reasons}。{losses}"
+                )
+            }
+            Answer::WeakerChecks => told!(
+                [losses],
+                "It is unknown. No run fails, but the script checks less than before.{losses}",
+                "结果未知。没有运行失败，但脚本的检查比以前少。{losses}"
+            ),
         }
     }
+}
+
+/// The parts of the answer. An English sentence among them begins with a space, because it follows another.
+impl Retest {
+    fn place(&self) -> Bilingual {
+        let Some(Difference { step, text, .. }) = &self.difference else { return Bilingual::default() };
+        told!([text], " At event {step}, {text}.", "在事件 {step}，{text}。")
+    }
+
+    /// Where the run that fails comes from.
+    fn origin(&self) -> Bilingual {
+        let origin = match self.more_nodes {
+            Some(nodes) => told!(
+                " A fresh hunt found that with {nodes} nodes, which is more than the find has.",
+                "这是重新搜寻时发现的，用了 {nodes} 个节点，比原运行多。"
+            ),
+            None if self.hunted_runs > 0 => told!(" A fresh hunt found that.", "这是重新搜寻时发现的。"),
+            None => Bilingual::default(),
+        };
+        match &self.remark {
+            Some(remark) => told!([remark, origin], " {remark}.{origin}", "{remark}。{origin}"),
+            None => origin,
+        }
+    }
+
+    fn losses(&self) -> Bilingual {
+        let mut text = Bilingual::default();
+        if !self.idle_code.is_empty() {
+            let named = self.idle_code.iter().take(MOST_NAMED).map(Localise::localise);
+            let more = self.idle_code.len().saturating_sub(MOST_NAMED);
+            let code = joined(named.chain((more > 0).then(|| told!("and {more} more", "以及另外 {more} 处"))));
+            text = told!([code], " This no longer runs: {code}.", "这些代码不再执行：{code}。");
+        }
+        if !self.changed_checks.is_empty() {
+            let checks = joined(self.changed_checks.iter().map(Localise::localise));
+            text = told!([text, checks], "{text} Note that {checks}.", "{text}注意：{checks}。");
+        }
+        text
+    }
+
+    fn runs(&self) -> Bilingual {
+        let (near, hunted) = (grouped(self.near_runs), grouped(self.hunted_runs));
+        told!("{near} near the find, and {hunted} in a fresh hunt", "原运行附近 {near} 次，重新搜寻 {hunted} 次")
+    }
+}
+
+fn joined(clauses: impl Iterator<Item = Bilingual>) -> Bilingual {
+    clauses.reduce(|all, next| told!([all, next], "{all}; {next}", "{all}；{next}")).unwrap_or_default()
 }
 
 /// Why a retest has no answer.

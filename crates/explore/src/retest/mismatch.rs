@@ -5,8 +5,9 @@ use super::outcome::{Outcome, served, tags_of};
 use netsplit_scenario::internal::{Capabilities, NO_MISTAKES, held, request_name};
 use netsplit_scenario::{Scenario, Session, Tree, open_to_judge, script};
 use netsplit_sim::{Bilingual, Intervention, Span, told};
+use netsplit_study::flaws::promises_causal_convergence;
 use netsplit_study::internal::steps::{Action, Steps};
-use netsplit_study::internal::{ANSWERED, FlawKind};
+use netsplit_study::internal::{ANSWERED, CAUSAL_CONVERGENCE, FlawKind};
 use std::collections::BTreeSet;
 
 /// A run without faults plays at most this many events.
@@ -156,6 +157,7 @@ fn missing_promise(old: &dyn Session, new: &dyn Session, flaw: &FlawKind) -> Opt
     match *flaw {
         FlawKind::Invariant(name) if has(old, name) && !has(new, name) => Some(name),
         FlawKind::Consistency(level) if new.promise() != Some(level) => Some(level.name()),
+        FlawKind::CausalConvergence if !promises_causal_convergence(new) => Some(CAUSAL_CONVERGENCE),
         FlawKind::ScriptIsolation(isolation) if script::isolation(new.scenario()) != Some(isolation) => {
             Some(isolation.name())
         }

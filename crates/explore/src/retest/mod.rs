@@ -1,155 +1,185 @@
 //! Asks whether a find still fails after its code has changed (docs/retest.md).
 //!
-//! Playing the find's timeline with the changed code answers that wrongly: one more message or another timer, and its faults hit
-//! something else. So the changed code follows the find's steps, and then steps near them (`search.rs`). If no run fails, that means
-//! something only if the code still has what the steps name (`mismatch.rs`). `difference.rs` says where it first acts differently.
+//! First the changed code follows the find (`near.rs`). That is quick, and catches an edit that mends nothing. But half a fix fails far
+//! from the find, such as after a much longer delay. So a fresh hunt comes before "gone" (`fresh_hunt.rs`), in scenarios that have what
+//! the find has lost (`setups.rs`). Code that does nothing passes both, so the answer names what no longer runs (`losses.rs`).
+//!
+//! All work is counted, so the page and the command give the same answer on every machine.
 
 mod answer;
 mod difference;
+mod fresh_hunt;
+mod losses;
 mod mismatch;
+mod near;
 mod neighbours;
 mod outcome;
 mod search;
+mod setups;
 
-pub use answer::{Answer, Difference, Retest, RetestError};
+pub use answer::{Answer, Difference, Retest, RetestError, Stage};
+pub use losses::{ChangedCheck, IdleCode};
 
-use netsplit_scenario::internal::NO_MISTAKES;
-use netsplit_scenario::{Expectation, Scenario, Session, open_to_judge, program};
-use netsplit_sim::Time;
+use crate::hunt::Covered;
+use crate::hunt::not_green::why_not_green;
+use fresh_hunt::{Hunts, Purpose, Report};
+use near::Near;
+use netsplit_scenario::{Scenario, names, script};
+use netsplit_sim::Intervention;
 use netsplit_study::internal::FlawKind;
-use netsplit_study::internal::find_remark;
-use netsplit_study::internal::first_flaw_kind;
-use netsplit_study::internal::steps::{Steps, with_listed_requests};
-use netsplit_study::sweep::Judge;
-use netsplit_text::{Bilingual, Localise, told};
-use search::Search;
+use setups::Setup;
+use std::collections::BTreeSet;
 
-/// Retests a find. `changed` is the same scenario with other code. `progress` gets the number of runs so far, and says whether to
-/// go on.
-///
-/// # Errors
-/// One of the two cannot be played, the find does not fail, or `progress` has ended the search.
-pub fn retest(
-    find: &Scenario,
-    changed: &Scenario,
-    progress: &mut dyn FnMut(u32) -> bool,
-) -> Result<Retest, RetestError> {
-    let (old, flaw) = failing_run(&without_expected_failure(find))?;
-    let changed = without_expected_failure(changed);
-    let mut new = open_to_judge(changed.clone()).map_err(RetestError::Changed)?;
-    let mut search = Search::new(&*old, &flaw, new.about(), progress);
-    search.judge(changed.clone());
+/// The units of work that a retest gets, unless somebody asks for another number.
+pub const USUAL_WORK: u32 = 100;
+/// The [work](netsplit_study::sweep::work) of the fresh hunt for each unit.
+const WORK_PER_UNIT: u64 = 50_000;
+/// If there is a second setup, it gets this fraction of that on top. Its runs have fewer nodes, and so fewer orders of events.
+const SECOND_SETUP: u64 = 2;
+/// The old code gets this fraction, to show its lines. With more, it would reach rare ones that the changed code misses by chance.
+const OLD_CODE: u64 = 12;
+/// "Gone" needs this number of runs near the find, and this number in the fresh hunt.
+const LEAST_NEAR_RUNS: u64 = 20;
+const LEAST_HUNTED_RUNS: u64 = 50;
 
-    let old = with_requests_as_steps(old, &flaw);
-    let steps = steps_for(&*old, &changed);
-    // Any other expectation is about the run as it is written.
-    let can_vary = !matches!(flaw, FlawKind::Expectation(_)) || !steps.scenario.expect.is_empty();
-    let followed = search.follow_first(&steps);
-    if can_vary {
-        search.try_neighbours(&steps);
+/// Retests finds. Like finds share their fresh hunt.
+pub struct Retester {
+    units: u32,
+    shrinks: bool,
+    hunts: Hunts,
+}
+
+impl Retester {
+    /// Each find gets these units of work. `shrinks` says whether the failing run of a fresh hunt is shrunk.
+    pub fn new(units: u32, shrinks: bool) -> Retester {
+        Retester { units: units.max(1), shrinks, hunts: Hunts::default() }
     }
-    let outcome = search.finish()?;
-    let mut result = Retest {
-        failure: flaw.localise(),
-        answer: Answer::CannotFollow,
-        difference: None,
-        remark: None,
-        runs: outcome.runs,
-        run: changed,
-    };
-    if let Some((other, run)) = outcome.failure {
-        let answer = if outcome::is_same(&other, &flaw) {
-            Answer::StillFails
-        } else {
-            Answer::OtherFailure(with_cause(&other, &run))
-        };
-        // The error of a stopped node has the remark already.
-        if answer == Answer::StillFails || other != FlawKind::Invariant(program::KEEPS_RUNNING) {
-            result.remark = find_remark(&run);
+
+    /// Retests a find. `changed` is the same scenario with other code, and `given` the scenario that this code came in, if any.
+    /// `progress` says whether to go on.
+    ///
+    /// # Errors
+    /// A scenario cannot be played, the find does not fail, or `progress` has ended the search.
+    pub fn retest(
+        &mut self,
+        find: &Scenario,
+        changed: &Scenario,
+        given: Option<&Scenario>,
+        progress: &mut dyn FnMut(Stage) -> bool,
+    ) -> Result<Retest, RetestError> {
+        let mut near = near::retest(find, changed, self.units, &mut |runs| progress(Stage::Following(runs)))?;
+        if near.result.answer != Answer::Gone {
+            return Ok(near.result);
         }
-        return Ok(Retest { answer, run, ..result });
+        let setups = setups::setups(changed, given);
+        let covered = self.hunt(find, &setups, &mut near, progress)?;
+        let Near { mut result, can_vary, lines: (mut ran_before, mut ran_after), .. } = near;
+        if result.answer.fails() {
+            return Ok(result);
+        }
+        ran_before.extend(self.lines_of_old_code(find, &setups[0], progress)?);
+        ran_after.extend(&covered.lines);
+        result.idle_code = losses::idle_code((find, &ran_before), (changed, &ran_after));
+        result.changed_checks = losses::changed_checks(find, changed);
+
+        let reasons = why_not_green(Some(&setups[0].scenario), &covered, result.hunted_runs);
+        if let Some(needed) = self.needed_work(&result, can_vary) {
+            result.answer = Answer::TooFewRuns { needed };
+        } else if !reasons.is_empty() {
+            result.answer = Answer::NotGreen(reasons);
+        } else if has_weaker_checks(&result) {
+            result.answer = Answer::WeakerChecks;
+        }
+        Ok(result)
     }
-    let Some(followed) = followed else { return Ok(result) };
-    let own_steps = steps_for(&*old, old.scenario());
-    let difference = difference::first(&*old, &own_steps, &followed);
-    let mut mismatch = mismatch::find(&*old, &*new, &steps, &flaw, &outcome);
-    if mismatch.is_none() && difference.is_none() {
-        mismatch = mismatch::weaker_check(&*old, &mut *new, &steps);
+
+    fn work(&self) -> u64 {
+        u64::from(self.units) * WORK_PER_UNIT
     }
-    if let Some((index, text)) = mismatch {
-        result.difference = Some(difference::at(&steps, index, &followed, text));
-    } else if !can_vary || fails_again(&*old, &own_steps, &flaw) {
-        result.answer = Answer::Gone;
-        result.difference = difference;
+
+    /// Hunts in each setup until a run fails, and notes that and the runs in `near`. Returns what the hunts have covered.
+    fn hunt(
+        &mut self,
+        find: &Scenario,
+        setups: &[Setup],
+        near: &mut Near,
+        progress: &mut dyn FnMut(Stage) -> bool,
+    ) -> Result<Covered, RetestError> {
+        let mut covered = Covered::default();
+        let (whole, second) = (self.work(), self.work() / SECOND_SETUP);
+        let total = whole + second * (setups.len() as u64 - 1);
+        let mut done = 0;
+        for (nth, setup) in setups.iter().enumerate() {
+            let work = if done == 0 { whole } else { second };
+            let mut report = |report| match report {
+                Report::Worked(spent) => progress(Stage::Hunting((100 * (done + spent) / total) as u32)),
+                Report::Shrinking(state) => progress(Stage::Shrinking(state)),
+            };
+            let hunted = self.hunts.hunt(setup, work, Purpose::Failure { shrinks: self.shrinks }, &mut report)?;
+            // One of two setups may have a number of nodes that the script was never meant for.
+            let has_other_setup = done > 0 || nth + 1 < setups.len();
+            if has_other_setup && hunted.failure.as_ref().is_some_and(|it| never_worked(find, &near.flaw, it)) {
+                continue;
+            }
+            near.result.hunted_runs += hunted.runs;
+            if let Some(failure) = hunted.failure {
+                let nodes = names::size(&failure.1);
+                near.result.more_nodes = (nodes > names::size(find) && find.script().is_some()).then_some(nodes);
+                near::note_failure(&mut near.result, &near.flaw, failure);
+                break;
+            }
+            covered.add(&hunted.covered);
+            done += work;
+        }
+        Ok(covered)
     }
-    Ok(Retest { run: followed.scenario, ..result })
+
+    /// The lines that the find's own script runs in a setup. The find itself has only the few that its failure needs.
+    fn lines_of_old_code(
+        &mut self,
+        find: &Scenario,
+        setup: &Setup,
+        progress: &mut dyn FnMut(Stage) -> bool,
+    ) -> Result<BTreeSet<u16>, RetestError> {
+        let Some(scenario) = with_old_code(find, &setup.scenario) else { return Ok(BTreeSet::new()) };
+        let old = Setup { scenario, level: setup.level };
+        let work = self.work() / OLD_CODE;
+        let hunted = self.hunts.hunt(&old, work, Purpose::Coverage, &mut |_| progress(Stage::Hunting(100)))?;
+        Ok(hunted.covered.lines)
+    }
+
+    /// The units of work that would give enough runs. Nothing if there were enough.
+    fn needed_work(&self, result: &Retest, can_vary: bool) -> Option<u32> {
+        let mut times = LEAST_HUNTED_RUNS.div_ceil(result.hunted_runs.max(1));
+        if can_vary {
+            times = times.max(LEAST_NEAR_RUNS.div_ceil(result.near_runs.max(1)));
+        }
+        // Later runs are longer, so the bare factor would often fall short again.
+        (times > 1).then(|| self.units.saturating_mul(2 * times as u32))
+    }
 }
 
-/// A flaw, with the error if it is one. Edits make such errors, and the name of their invariant says little.
-fn with_cause(flaw: &FlawKind, run: &Scenario) -> Bilingual {
-    let text = flaw.localise();
-    if let FlawKind::Invariant(program::KEEPS_RUNNING | NO_MISTAKES) = flaw
-        && let Ok((session, _)) = failing_run(run)
-        && let Some(fact) = session.violations().first().and_then(|violation| violation.evidence.first())
-        && let Some(node) = session.names().get(fact.node.index())
-    {
-        let cause = Bilingual { en: fact.text.clone(), zh: fact.zh.clone() };
-        return told!([text, cause], "{text}: {node} {cause}", "{text}：{node} {cause}");
-    }
-    text
+/// A scenario with the find's script, settings and bugs. Nothing if it has no script, or that does not fit.
+fn with_old_code(find: &Scenario, scenario: &Scenario) -> Option<Scenario> {
+    let mut old = Scenario { bugs: find.bugs.clone(), ..scenario.clone() };
+    old.config.extend(find.settings());
+    script::with_other_script(&old, find.script()?).ok()
 }
 
-/// Whether the same search soon finds the failure with the find's own code. If not, it says little that it finds none with other code.
-fn fails_again(old: &dyn Session, steps: &Steps, flaw: &FlawKind) -> bool {
-    let mut goes_on = |runs| runs < search::LEAST_RUNS;
-    let mut search = Search::new(old, flaw, old.about(), &mut goes_on);
-    search.follow_first(steps);
-    search.try_neighbours(steps);
-    search.finish().is_ok_and(|outcome| outcome.failure.is_some())
+/// Whether a failure has nothing to do with the find or the edit: it is another one, and the old code has it even without faults.
+fn never_worked(find: &Scenario, flaw: &FlawKind, (other, run): &(FlawKind, Scenario)) -> bool {
+    let Some(mut calm) = with_old_code(find, run) else { return false };
+    calm.timeline.retain(|planned| matches!(planned.what, Intervention::Invoke(..)));
+    !outcome::is_same(other, flaw) && near::failing_run(&calm).is_ok_and(|(_, old)| outcome::is_same(&old, other))
 }
 
-/// A scenario that is there to show a bug expects what the bug does, and a fix would fail that.
-fn without_expected_failure(scenario: &Scenario) -> Scenario {
-    let mut scenario = scenario.clone();
-    if scenario.expect.iter().any(|it| matches!(it, Expectation::Violated(_) | Expectation::Consistent(_, false))) {
-        scenario.expect.retain(holds_for_every_run);
-    }
-    scenario
-}
-
-fn holds_for_every_run(expectation: &Expectation) -> bool {
-    matches!(expectation, Expectation::Consistent(_, true))
-}
-
-fn failing_run(find: &Scenario) -> Result<(Box<dyn Session>, FlawKind), RetestError> {
-    let mut session = open_to_judge(find.clone()).map_err(RetestError::Find)?;
-    let (_, flaw) = first_flaw_kind(&mut *session, u32::MAX, Judge::Everything).0.ok_or(RetestError::Holds)?;
-    Ok((session, flaw))
-}
-
-/// The same run with the requests of its workloads on the timeline, if it then fails in the same way.
-fn with_requests_as_steps(run: Box<dyn Session>, flaw: &FlawKind) -> Box<dyn Session> {
-    match with_listed_requests(&*run).map(|listed| failing_run(&listed)) {
-        Some(Ok((listed, same))) if same == *flaw => listed,
-        _ => run,
-    }
-}
-
-/// The steps of a find, in the scenario of the changed code.
-fn steps_for(old: &dyn Session, changed: &Scenario) -> Steps {
-    let mut steps = Steps::read(old.scenario(), old);
-    let Scenario { link, special, workload, .. } = steps.scenario.clone();
-    let workload = if workload.is_empty() { workload } else { changed.workload.clone() };
-    let is_listed = program::test_of(&steps.scenario).is_some_and(|test| test.period.is_none());
-    steps.scenario = Scenario { timeline: Vec::new(), link, special, workload, ..changed.clone() };
-    steps.scenario.expect.retain(holds_for_every_run);
-    if is_listed {
-        steps.scenario = program::with_requests(steps.scenario, 0);
-        steps.scenario.config.remove("repairs");
-    }
-    // A find ends right after its failure, and slower code needs longer. But a test's recovery must not grow.
-    if !outcome::fails_at_end(old) {
-        steps.extend(old.cursor().time.since(Time::ZERO));
-    }
-    steps
+/// A `sometimes` is there to catch code that does nothing, so it must stay. Other checks change with their code. That is suspect only if
+/// some code has stopped running, too.
+fn has_weaker_checks(result: &Retest) -> bool {
+    let is_suspect = |check: &ChangedCheck| match (check.is_sometimes, check.is_removed) {
+        (true, true) => true,
+        (true, false) | (false, true) => !result.idle_code.is_empty(),
+        (false, false) => false,
+    };
+    result.changed_checks.iter().any(is_suspect)
 }

@@ -1,7 +1,7 @@
 //! Draws steps near those of a find.
 
 use netsplit_scenario::fault_budget::FaultKind;
-use netsplit_sim::{Intervention, NodeId, Span, Target};
+use netsplit_sim::{Intervention, Latency, NodeId, Span, Target};
 use netsplit_study::internal::steps::{Action, Delivery, ExtraMessages, Step, Steps};
 use netsplit_study::sweep::Draw;
 
@@ -27,6 +27,24 @@ pub(super) fn with_other_luck(steps: &Steps, draw: &mut Draw) -> Steps {
         1 => other.with_ordered_arrivals().with_ordered_timeouts(),
         _ => other,
     }
+}
+
+/// The same steps on links that always take their least latency, where every message waits for its step. One more message gives all
+/// later ones other latencies, and no delay can help a message that now comes too late. A long find seldom survives that.
+pub(super) fn on_fastest_links(steps: &Steps, delivery: Delivery) -> Steps {
+    let mut other = steps.clone().with_ordered_timeouts();
+    let least = match other.scenario.link.latency {
+        Latency::Constant(least) | Latency::Uniform(least, _) => least,
+        Latency::Exponential(least, _) | Latency::HeavyTail(least, _) => least,
+        Latency::Normal(..) => Span::ZERO,
+    };
+    other.scenario.link.latency = Latency::Constant(least);
+    for step in &mut other.list {
+        if let Action::Arrival(_, own @ Delivery::Free) = &mut step.action {
+            *own = delivery;
+        }
+    }
+    other
 }
 
 /// The same steps with another wait before one request or fault. Those shortly before the event `reached` are the likeliest.

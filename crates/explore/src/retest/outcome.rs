@@ -1,5 +1,6 @@
 //! What a retest notes of its runs.
 
+use crate::unreached::Reached;
 use netsplit_protocols::about::{REFUSALS, UNKNOWN, UNSUPPORTED};
 use netsplit_scenario::program::internal::{Unshown, doubt, unshown};
 use netsplit_scenario::{Recorded, Scenario, Session, program};
@@ -26,11 +27,14 @@ pub(super) struct Outcome {
     pub doubt: Option<Bilingual>,
     /// The user's invariants that none of them could judge. Nothing before the first run.
     pub unjudged: Option<Vec<Unshown>>,
+    /// The lines that they have run.
+    pub reached: Reached,
 }
 
 impl Outcome {
     /// Notes all of a played run but its failure.
     pub fn note(&mut self, session: &dyn Session) {
+        self.reached.add(session.trace());
         self.served.extend(served(session));
         if let Recorded::Run(run) = session.recorded() {
             if !session.violations().is_empty() && self.doubt.is_none() {

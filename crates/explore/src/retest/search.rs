@@ -11,19 +11,19 @@ use netsplit_scenario::fault_budget::FaultKind;
 use netsplit_scenario::internal::{Capabilities, lab};
 use netsplit_scenario::tolerance::slowest;
 use netsplit_scenario::{Scenario, Session, open_to_judge, program};
-use netsplit_sim::{Span, Time};
+use netsplit_sim::{Span, Time, Timing};
 use netsplit_study::internal::FlawKind;
-use netsplit_study::internal::steps::{Bounds, Followed, Steps, follow};
+use netsplit_study::internal::steps::{Bounds, Delivery, Followed, Steps, follow};
 use netsplit_study::internal::{cut_short, first_flaw_kind};
 use netsplit_study::sweep::{Draw, Judge, Replay, work};
 use std::collections::BTreeSet;
 
-/// The search ends after this many runs.
-const MOST_RUNS: u32 = 1_000;
-/// It also ends after this much [work]: about a second.
-const MOST_WORK: u64 = 1_500_000;
+/// For each unit of a retest's work, the search may have this many runs...
+const RUNS_PER_UNIT: u32 = 10;
+/// ...and this much [work].
+const WORK_PER_UNIT: u64 = 15_000;
 /// A program gets more. Its runs cost more, and it needs more luck, because its timers cannot be made to expire.
-const MOST_WORK_OF_PROGRAM: u64 = 3_000_000;
+const WORK_PER_UNIT_OF_PROGRAM: u64 = 30_000;
 /// Even a long find gets this many runs.
 pub(super) const LEAST_RUNS: u32 = 8;
 /// A run may have this many times the events of the find, and [`MORE_EVENTS`].
@@ -43,6 +43,7 @@ pub(super) struct Search<'a> {
     needs_recovery: bool,
     outcome: Outcome,
     work_left: u64,
+    most_runs: u32,
     is_stopped: bool,
     progress: &'a mut dyn FnMut(u32) -> bool,
 }
@@ -56,10 +57,12 @@ impl<'a> Search<'a> {
         find: &dyn Session,
         flaw: &'a FlawKind,
         about: &'static About,
+        units: u32,
         progress: &'a mut dyn FnMut(u32) -> bool,
     ) -> Search<'a> {
         let bounds = Bounds::of(find.scenario(), &Replay::of(find, Some(find.cursor().time)), &open);
-        let work_left = if Capabilities::of(find.scenario()).needs_runtime { MOST_WORK_OF_PROGRAM } else { MOST_WORK };
+        let is_program = Capabilities::of(find.scenario()).needs_runtime;
+        let work_left = u64::from(units) * if is_program { WORK_PER_UNIT_OF_PROGRAM } else { WORK_PER_UNIT };
         let most_events = find.cursor().events * GROWTH + MORE_EVENTS;
         Search {
             flaw,
@@ -71,6 +74,7 @@ impl<'a> Search<'a> {
             needs_recovery: fails_at_end(find),
             outcome: Outcome::default(),
             work_left,
+            most_runs: units.saturating_mul(RUNS_PER_UNIT),
             is_stopped: false,
             progress,
         }
@@ -85,7 +89,7 @@ impl<'a> Search<'a> {
     }
 
     fn is_over(&self) -> bool {
-        let is_spent = self.outcome.runs >= MOST_RUNS || self.work_left == 0 && self.outcome.runs >= LEAST_RUNS;
+        let is_spent = self.outcome.runs >= self.most_runs || self.work_left == 0 && self.outcome.runs >= LEAST_RUNS;
         self.is_stopped || self.has_found() || is_spent
     }
 
@@ -118,8 +122,7 @@ impl<'a> Search<'a> {
     }
 
     fn follow(&mut self, steps: &Steps) -> Option<Followed> {
-        // A level of an exercise or a lab has its own faults, and a find does not name its level.
-        let has_levels = steps.scenario.exam().is_some() || lab::origin(&steps.scenario).is_some();
+        let has_levels = has_levels(&steps.scenario);
         let link = steps.scenario.link;
         let has_any_latency = !link.fifo && slowest(&link).is_none();
         let may_add = |kind| !has_levels || kind == FaultKind::Hold && has_any_latency;
@@ -144,12 +147,15 @@ impl<'a> Search<'a> {
         let mut lag = Span::ZERO;
         // A fix may let only some nodes serve. The find must then ask those.
         let is_refused = !self.served.is_subset(&self.outcome.served);
+        let may_pin = may_delay_any_message(&steps.scenario);
         while !self.is_over() {
             let variant = match nth {
                 0 => steps.clone(),
                 1 => steps.clone().with_ordered_arrivals(),
                 2 => steps.clone().with_ordered_arrivals().with_patience(LONGER),
                 3 => steps.clone().with_ordered_arrivals().with_ordered_timeouts(),
+                4 if may_pin => neighbours::on_fastest_links(steps, Delivery::InOrder),
+                5 if may_pin => neighbours::on_fastest_links(steps, Delivery::Late),
                 _ if is_refused && draw.one_in(3) => neighbours::with_requests_elsewhere(steps, &self.parts, &mut draw),
                 _ if lag > Span::millis(1) && draw.one_in(6) => neighbours::with_lag(steps, lag, &mut draw),
                 _ if draw.one_in(5) => neighbours::with_failing_extras(steps, &mut draw)
@@ -169,6 +175,16 @@ impl<'a> Search<'a> {
             }
         }
     }
+}
+
+/// A level of an exercise or a lab has its own faults, and a find does not name its level.
+fn has_levels(scenario: &Scenario) -> bool {
+    scenario.exam().is_some() || lab::origin(scenario).is_some()
+}
+
+fn may_delay_any_message(scenario: &Scenario) -> bool {
+    let is_tolerated = scenario.tolerates().budget(None).is_none_or(|faults| faults.most(FaultKind::Hold).is_none());
+    is_tolerated && !scenario.link.fifo && scenario.timing == Timing::Asynchronous && !has_levels(scenario)
 }
 
 /// The event of the find at which a run has first missed the beginning of something.

@@ -3,8 +3,8 @@
 use super::Judge;
 use super::excess::is_out_of_order;
 use crate::flaws::{Flaw, FlawKind, kinds, unfinished_kind};
-use netsplit_run::Scenario;
 use netsplit_run::session::{Progress, Recorded, Session};
+use netsplit_run::{Scenario, program};
 use netsplit_sim::trace::FaultRow;
 use netsplit_sim::{EventId, InterventionKind, NodeId, Span, Time, Trace};
 use std::collections::BTreeMap;
@@ -15,6 +15,8 @@ const STEPS: u64 = 64;
 const INTERVENTION: u64 = 4;
 /// Opening a run and judging it take about as long as so many events.
 const OPENING: u64 = 300;
+/// Starting a program at one node takes about this much work.
+const PROGRAM_START: u64 = 5_000;
 
 /// The work that a run has taken so far, in plain events. Searches use it in place of processor time, because it is the
 /// same on every machine.
@@ -25,6 +27,11 @@ pub fn work(session: &dyn Session) -> u64 {
     };
     let entries = session.scenario().timeline.len() + session.interventions().len();
     OPENING + u64::from(session.trace().len()) + steps / STEPS + INTERVENTION * entries as u64
+}
+
+/// The work of starting the programs of a run, which [`work`] leaves out.
+pub fn work_of_start(scenario: &Scenario) -> u64 {
+    program::test_of(scenario).map_or(0, |test| PROGRAM_START * u64::from(test.nodes))
 }
 
 /// What came of replaying a run.

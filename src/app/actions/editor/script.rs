@@ -93,9 +93,13 @@ pub(crate) fn rerun(app: &App) {
         Ok(run) => {
             let playing = app.state().run.playing();
             let nodes = run.capabilities().needs_runtime.then(|| edit::same(run.session().names().len()));
+            let has_other_nodes = run.session().names() != app.state().run.session().names();
             retest::after_edit(app, || story::keep_open(app, || run::replace(app, run, playing)));
             // Or the cards would keep the room that an exception in half a line has taken.
             nodes.iter().for_each(|nodes| app.stage().borrow_mut().renumber(nodes));
+            if has_other_nodes {
+                app.stage().borrow_mut().forget();
+            }
             link::save(app); // A reload finds the draft by the script in the address.
         }
         Err(reason) => app.change(|state| state.editor.refused = Some(reason)),

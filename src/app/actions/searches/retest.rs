@@ -11,7 +11,7 @@ use crate::locale::ErrorMessage;
 use crate::worker::RetestAnswer;
 use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::link::decode;
-use netsplit_scenario::{Link, Scenario, open_to_judge};
+use netsplit_scenario::{Expectation, Link, Scenario, open_to_judge};
 use netsplit_sim::Time;
 use netsplit_study::sweep::{Judge, first_flaw};
 
@@ -67,6 +67,10 @@ fn find_of(run: &CurrentRun) -> Scenario {
     let session = run.session();
     let mut find = session.scenario().clone().with_deeds(session.interventions());
     find.until = find.until.max(session.recorded_until());
+    // As in the run's own verdict: the scenario has expected nothing of a run that somebody has changed.
+    if !session.interventions().is_empty() {
+        find.expect.retain(|expected| matches!(expected, Expectation::Consistent(..)));
+    }
     find
 }
 
@@ -157,8 +161,14 @@ pub(crate) fn open(app: &App, link: &Link) -> Result<(), ErrorMessage> {
         keep_find(app, || edit::begin_anew(app, run, false, None));
     } else {
         let nodes = edit::same(run.session().names().len());
+        // A fresh hunt may have more nodes than the find.
+        let has_other_nodes = run.session().names() != app.state().run.session().names();
         keep_find(app, || run::replace(app, run, false));
-        app.stage().borrow_mut().renumber(&nodes);
+        if has_other_nodes {
+            app.stage().borrow_mut().forget();
+        } else {
+            app.stage().borrow_mut().renumber(&nodes);
+        }
     }
     app.change(|State { retest, .. }| {
         retest.opened = Some(link.scenario.clone());

@@ -29,7 +29,7 @@ pub(crate) fn notice(app: &App) -> Html {
         Search::Rule => (SEARCHING.localise(), runs_tried(state.rule_trial.as_ref().map_or(0, |trial| trial.runs))),
         Search::Hunt => (hunt_status(&state.hunt), hunt_count(&state.hunt)),
         Search::Check => (CHECKING.localise(), level_count(&state)),
-        Search::Retest => (RETESTING.localise(), runs_tried(state.retest.runs.into())),
+        Search::Retest => (RETESTING.localise(), super::retest::progress(state.retest.stage)),
     };
     let is_over = search == Search::Hunt && !state.hunt.is_running();
     let found = state.hunt.finds.first().filter(|_| search == Search::Hunt).cloned();

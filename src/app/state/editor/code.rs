@@ -3,12 +3,13 @@
 use super::codemirror;
 use super::drafts::{Ancestors, Draft, Drafts, Owner};
 use super::files::with_line_feeds;
+use super::starter;
 use crate::app::browser::site_files;
 use crate::app::state::playing::run::{CurrentRun, Standing};
 use crate::locale::ErrorMessage;
 use netsplit_scenario::internal::held;
 use netsplit_scenario::internal::lab::{self, Origin, SiteLab};
-use netsplit_scenario::script::{levels, with_other_script};
+use netsplit_scenario::script::levels;
 use netsplit_scenario::{Scenario, gallery};
 use netsplit_script::{LONGEST, Mistake, read, warnings};
 use netsplit_sim::digest::digest;
@@ -255,7 +256,7 @@ impl EditorState {
         if self.is_javascript {
             held::with_source(scenario, &self.text)
         } else {
-            with_other_script(scenario, &self.text).map_err(|error| error.localise())
+            starter::with_script(scenario, &self.text).map_err(|error| error.localise())
         }
     }
     /// Whether the run has this code.

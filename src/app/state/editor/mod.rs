@@ -11,3 +11,4 @@ pub(super) mod run_code;
 mod script_words;
 pub(crate) mod settings;
 pub(crate) mod variables;
+mod starter;

@@ -6,7 +6,8 @@
 use crate::app::browser::worker_client::{WorkerClient, WorkerMessage};
 use crate::app::state::editor::code::EditorState;
 use crate::locale::word;
-use crate::worker::{RetestAnswer, RetestNews, RetestTask};
+use crate::worker::{RetestAnswer, RetestNews, RetestStage, RetestTask};
+use netsplit_explore::internal::retest::USUAL_WORK;
 use netsplit_scenario::{Scenario, Tree};
 use netsplit_sim::Planned;
 use netsplit_text::{Bilingual, Localise};
@@ -18,8 +19,10 @@ pub(crate) struct RetestState {
     pub find: Option<Scenario>,
     /// The answer for the code that runs.
     pub answer: Option<RetestAnswer>,
-    /// The number of runs that the search has tried so far.
-    pub runs: u32,
+    /// How far the search has come.
+    pub stage: RetestStage,
+    /// The work of each search, if the person has asked for more than usual.
+    more_work: Option<u32>,
     /// The interventions that the open run began with, if an edit or an answer has made it.
     pub begun_with: Option<Vec<Planned<Tree>>>,
     /// The run of an answer that was opened. Edits replay it. The editor keeps its own scenario, which may define an exercise.
@@ -39,6 +42,13 @@ impl RetestState {
         self.worker = None;
     }
 
+    /// Searches again with this work, also after later edits.
+    pub fn search_longer(&mut self, work: u32) {
+        self.cancel();
+        self.more_work = Some(work);
+        self.answer = None;
+    }
+
     /// Whether there is a find, and no answer yet.
     pub fn is_waiting(&self) -> bool {
         self.find.is_some() && self.answer.is_none()
@@ -47,7 +57,7 @@ impl RetestState {
     /// Ends the search. An idle worker stays, because starting one takes longer than most retests.
     pub fn cancel(&mut self) {
         self.worker.take_if(|worker| worker.is_busy());
-        self.runs = 0;
+        self.stage = RetestStage::Starting;
     }
 
     /// Ends the worker, even an idle one.
@@ -70,7 +80,7 @@ impl RetestState {
         for message in &messages {
             match message {
                 WorkerMessage::Part(text) => match serde_json::from_str(text) {
-                    Ok(RetestNews::Tried(runs)) => self.runs = runs,
+                    Ok(RetestNews::Reached(stage)) => self.stage = stage,
                     Ok(RetestNews::Answered(answer)) => {
                         self.answer = Some(answer);
                         self.is_answer_new = true;
@@ -86,9 +96,11 @@ impl RetestState {
 
     fn start(&mut self, editor: &EditorState) -> Result<(), Bilingual> {
         let Some(find) = self.find.clone() else { return Ok(()) };
+        let work = self.more_work.unwrap_or(USUAL_WORK);
+        self.stage = RetestStage::Starting;
         let changed = editor.with_text(&find)?;
         let worker = self.worker.take().or_else(WorkerClient::spawn).ok_or_else(|| word::NO_WORKER.localise())?;
-        self.worker.insert(worker).give(&RetestTask { find, changed });
+        self.worker.insert(worker).give(&RetestTask { find, changed, work });
         Ok(())
     }
 

@@ -11,6 +11,7 @@ mod settings;
 mod shrinker;
 mod variants;
 
+pub use nodes::can_lose_nodes;
 pub use shrinker::{SHRINK_BUDGET, Scope, Shrinking, open_branch};
 
 use super::replay::{Replay, failure_of};

@@ -84,8 +84,9 @@ fn needs_faults(shrinker: &mut Shrinker, scenario: &Scenario) -> bool {
     !has_faults || shrinker.fails(&calm).is_none() && !shrinker.is_over()
 }
 
-/// An exercise has its number of nodes, and only the steps are renumbered. A user's invariants and requests may name or count nodes.
-fn can_lose_nodes(scenario: &Scenario) -> bool {
+/// Whether shrinking may remove nodes. An exercise has its number of nodes, and only the steps are renumbered.
+/// A user's invariants and requests may name or count nodes.
+pub fn can_lose_nodes(scenario: &Scenario) -> bool {
     scenario.exam().is_none()
         && Additions::of(scenario).is_empty()
         && !has_start(scenario)

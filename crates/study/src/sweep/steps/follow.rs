@@ -10,6 +10,7 @@
 use super::injector::{Injector, LONGEST_WAIT};
 use super::matching::{Matching, Status};
 use super::{Action, Delivery, Expiry, ExtraMessages, Step, Steps, Timeout};
+use crate::sweep::replay::work_of_start;
 use crate::sweep::{AFTER_FAILURE, Allowance, work};
 use netsplit_run::internal::by_hand::{is_by_hand, make_move, waiting};
 use netsplit_run::{Progress, Recorded, Scenario, Session, Tree, check, program};
@@ -24,8 +25,6 @@ const MARGIN: Span = Span::micros(1);
 const ROUND: Span = Span::micros(100);
 /// A timeout may come later than its step, by this many times as long as its node had waited for it.
 const PATIENCE: u64 = 3;
-/// Starting a program at one node takes about this much work.
-const PROGRAM_START: u64 = 5_000;
 
 /// A run that has followed steps.
 pub struct Followed {
@@ -40,8 +39,7 @@ pub struct Followed {
 impl Followed {
     /// The [work] that it has taken.
     pub fn work(&self) -> u64 {
-        let programs = program::test_of(&self.scenario).map_or(0, |test| u64::from(test.nodes));
-        work(&*self.session) + PROGRAM_START * programs
+        work(&*self.session) + work_of_start(&self.scenario)
     }
 
     /// The event of [`Followed::session`] that stands for a step.
