@@ -3,6 +3,7 @@
 use netsplit_explore::hunt::{FaultKind, Hunter};
 use netsplit_explore::internal::retest::{Answer, Retest, RetestError, Retester, Stage};
 use netsplit_scenario::{Scenario, file, open, script};
+use netsplit_sim::Localise;
 
 /// A sender repeats an order until it is confirmed. The bug: the receiver carries out the repeat, too.
 const ORDERS: &str = "kind sender {
@@ -237,6 +238,97 @@ fn the_node_that_times_out_first_gets_the_faults_of_the_one_that_did() {
     let restart = "{ at = '55ms', crash = 'n1' }, { at = '56ms', restart = 'n1' }";
     let find = scripted(script, &format!("tolerates.faults = 'crash=1'\ntimeline = [{restart}]"));
     assert_eq!(survives(&find, &[("nodes[0]", "nodes[2]")]), [FaultKind::Crash]);
+}
+
+#[test]
+fn half_a_fix_that_fails_far_from_the_find_is_hunted_within_the_tolerated_faults() {
+    let forgets_in_a_crash: Edit = &[
+        ("memory paid = 0", "disk paid = 0  memory is_paid = false"),
+        ("paid += 1", "if not is_paid { paid += 1 }  is_paid = true"),
+    ];
+    let result = retested(&orders(DROP, "faults = 'lost,crash'"), forgets_in_a_crash);
+    assert!(result.answer == Answer::StillFails && result.hunted_runs > 0 && fails(&result.run), "{result:?}");
+    assert_eq!(retested(&orders(DROP, "faults = 'lost'"), forgets_in_a_crash).answer, Answer::Gone);
+}
+
+/// The first node counts each of the others once. The bug: it counts a duplicate, too.
+const ROLL_CALL: &str = "memory heard = 0  memory last = none  memory all = {}
+    on start { if me != nodes[0] { send here() to nodes[0] } }
+    on here() from who { heard += 1 }
+    invariant counted_once { if nodes[0].heard >= len(nodes) { fail \"counts too many\" at nodes[0] } }";
+
+fn roll_call(script: &str) -> Scenario {
+    let twice = "timeline = [{ at = '1ms', duplicate = { from = 'n2', to = 'n1', nth = 0 } }]";
+    scripted(script, &format!("until = '1s'\nnodes.node = 2\ntolerates.faults = 'twice'\n{twice}"))
+}
+
+#[test]
+fn the_hunt_gets_back_the_nodes_that_the_find_has_lost_unless_a_scenario_names_them() {
+    let find = roll_call(ROLL_CALL);
+    let knows_only_the_last: Edit = &[("{ heard += 1 }", "{ if who != last { heard += 1 }  last = who }")];
+    let result = retested(&find, knows_only_the_last);
+    assert!(result.answer == Answer::StillFails && result.more_nodes == Some(5) && fails(&result.run), "{result:?}");
+
+    let changed = edited(&find, knows_only_the_last);
+    let with_two = Retester::new(WORK, false).retest(&find, &changed, Some(&changed), &mut |_| true);
+    assert_eq!(with_two.unwrap().answer, Answer::Gone);
+}
+
+#[test]
+fn a_script_is_not_blamed_for_a_number_of_nodes_with_which_it_never_worked() {
+    let for_two = roll_call(&ROLL_CALL.replace("on start {", "on start { assert len(nodes) == 2 "));
+    assert_eq!(retested(&for_two, &[("{ heard += 1 }", "{ all += {who}  heard = len(all) }")]).answer, Answer::Gone);
+}
+
+#[test]
+fn like_finds_share_one_hunt() {
+    let mut retester = Retester::new(WORK, false);
+    let mut hunts = |find: Scenario| {
+        let mut has_hunted = false;
+        let result = retester.retest(&find, &edited(&find, &[FIX]), None, &mut |stage| {
+            has_hunted |= matches!(stage, Stage::Hunting(_));
+            true
+        });
+        assert_eq!(result.unwrap().answer, Answer::Gone);
+        has_hunted
+    };
+    assert!(hunts(orders(DROP, "faults = 'lost,late'")));
+    assert!(!hunts(Scenario { seed: 7, ..orders(DELAY, "faults = 'lost,late'") }));
+    assert!(hunts(orders(DROP, "faults = 'lost'")));
+}
+
+#[test]
+fn a_few_runs_are_no_ground_for_gone() {
+    let find = orders(DROP, "faults = 'lost'");
+    let Answer::TooFewRuns { needed } = retested_with(&mut Retester::new(1, false), &find, &[FIX]).answer else {
+        panic!("ten runs near the find are too few")
+    };
+    assert_eq!(retested_with(&mut Retester::new(needed, false), &find, &[FIX]).answer, Answer::Gone);
+}
+
+/// The receiver ignores every order, and the lines move.
+const SABOTAGE: Edit = &[("kind sender", "// Mended.\n\nkind sender"), ("on order() {", "on order() { if true { return }\n")];
+
+#[test]
+fn a_sabotage_gets_other_words_than_a_fix() {
+    let find = orders(DROP, "faults = 'lost'");
+    assert_eq!(retested(&find, &[SABOTAGE[0], FIX]).idle_code, []);
+    let result = retested(&find, SABOTAGE);
+    let idle = Vec::from_iter(result.idle_code.iter().map(|code| (&*code.handler, code.line)));
+    assert!(idle.contains(&("sender: on confirm", Some(6))), "{idle:?}");
+    assert!(result.localise().en.contains("no longer runs: all of `sender: on confirm` in line 6"));
+}
+
+#[test]
+fn a_sabotage_is_not_green_with_a_sometimes_even_if_it_removes_that() {
+    let promise = "sometimes paid { receiver.paid == 1 }";
+    let find = edited(&orders(DROP, "faults = 'lost'"), &[("invariant once", &format!("{promise}\ninvariant once"))]);
+    assert_eq!(retested(&find, &[FIX]).answer, Answer::Gone);
+    assert_eq!(retested(&find, &[FIX, ("sometimes paid", "sometimes is_paid")]).answer, Answer::Gone);
+    assert!(matches!(retested(&find, SABOTAGE).answer, Answer::NotGreen(_)));
+    for weakened in ["", "sometimes paid { receiver.paid == 0 }"] {
+        assert_eq!(retested(&find, &[SABOTAGE, &[(promise, weakened)]].concat()).answer, Answer::WeakerChecks);
+    }
 }
 
 #[test]

@@ -52,7 +52,13 @@ impl Folder {
     /// Runs a command line, which must exit with this code and say these words.
     #[track_caller]
     fn expect(&self, line: &str, exit: i32, words: &str) -> Output {
-        let output = netsplit().current_dir(&self.0).args(line.split_whitespace()).output().unwrap();
+        let mut command = netsplit();
+        command.current_dir(&self.0).args(line.split_whitespace());
+        // This code is small, so a part of the usual work is enough.
+        if line.starts_with("retest") && !line.contains("--work") {
+            command.args(["--work", "10"]);
+        }
+        let output = command.output().unwrap();
         let said = out(&output) + &err(&output);
         assert!(code(&output) == exit && said.contains(words), "{line}: {}: {said}", code(&output));
         output
@@ -71,6 +77,14 @@ fn a_find_still_fails_after_an_edit_and_is_gone_after_the_fix() {
     assert!(!here.0.join("none.toml").exists());
     here.write("other.script", here.read("fixed.script").replace("= value", "= 1 / (len(nodes) - 1)"));
     here.expect("retest found.toml --program other.script", 1, "It fails in another way: no-mistakes");
+}
+
+#[test]
+fn too_little_work_has_its_own_answer() {
+    let here = Folder::new("unsure");
+    here.expect("retest found.toml --program fixed.script --work 1", 1, "Give it more with --work ");
+    here.expect("retest found.toml --program fixed.script --work 1 --json", 1, r#""answer":"too-few-runs""#);
+    here.expect("retest found.toml --program fixed.script --work 0", 2, "--work");
 }
 
 #[test]

@@ -10,5 +10,5 @@ pub(crate) mod program;
 pub(super) mod run_code;
 mod script_words;
 pub(crate) mod settings;
-pub(crate) mod variables;
 mod starter;
+pub(crate) mod variables;
