@@ -327,14 +327,9 @@ impl Hunter {
         covered
     }
 
-    /// The [work](netsplit_study::sweep::work) so far.
+    /// The [work](netsplit_study::sweep::work) so far, with that of second looks.
     pub(crate) fn work(&self) -> u64 {
-        self.work
-    }
-
-    /// What may go wrong in its runs.
-    pub(crate) fn allowance(&self) -> &Allowance {
-        &self.allowance
+        self.work + self.second_looks.work
     }
 
     /// Whether nothing of a catch's kind was told yet.

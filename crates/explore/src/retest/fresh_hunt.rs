@@ -4,11 +4,11 @@
 
 use super::answer::RetestError;
 use super::setups::Setup;
-use crate::hunt::{Catch, Covered, Hunter};
+use crate::hunt::{Covered, Hunter};
 use netsplit_scenario::internal::exam;
 use netsplit_scenario::{Scenario, Unplayable, program};
 use netsplit_sim::Span;
-use netsplit_study::internal::{FlawKind, Scope, shrink_within, work_of_start};
+use netsplit_study::internal::{FlawKind, work_of_start};
 use netsplit_study::sweep::Shrinking;
 
 /// What a hunt has found and covered.
@@ -77,13 +77,16 @@ fn hunt(
         let catch = hunter.turn().map_err(RetestError::Changed)?;
         // A turn that plays nothing must count too, or the hunt might never end.
         spent = (hunter.work() + start * hunter.done.runs).max(spent + 1);
-        if let (Some(Catch { flaw: Some(flaw), scenario, .. }), Purpose::Failure { shrinks }) = (catch, purpose) {
-            // The nodes stay, because the next version of the code may need them.
-            let scope =
-                Scope { searched: Some(&setup.scenario), allowance: Some(hunter.allowance()), ..Scope::default() };
+        if let Purpose::Failure { shrinks } = purpose
+            && let Some(catch) = catch
+            && let Some(flaw) = &catch.flaw
+        {
+            let mut run = catch.scenario.clone();
             let mut goes_on = |state| progress(Report::Shrinking(state));
-            let run = if shrinks { shrink_within(scenario, &flaw, scope, &mut goes_on) } else { scenario };
-            failure = Some((FlawKind::from(&flaw), with_recovery(run)));
+            if shrinks && let Some(small) = hunter.news_with(&catch, &mut goes_on).map_err(RetestError::Changed)? {
+                run = small.scenario;
+            }
+            failure = Some((FlawKind::from(flaw), with_recovery(run)));
         }
     }
     Ok(Hunted { runs: hunter.done.runs, covered: hunter.covered(), failure })
