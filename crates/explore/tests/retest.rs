@@ -307,7 +307,8 @@ fn a_few_runs_are_no_ground_for_gone() {
 }
 
 /// The receiver ignores every order, and the lines move.
-const SABOTAGE: Edit = &[("kind sender", "// Mended.\n\nkind sender"), ("on order() {", "on order() { if true { return }\n")];
+const SABOTAGE: Edit =
+    &[("kind sender", "// Mended.\n\nkind sender"), ("on order() {", "on order() { if true { return }\n")];
 
 #[test]
 fn a_sabotage_gets_other_words_than_a_fix() {
