@@ -1,5 +1,7 @@
 //! People's own programs: what is executed when, what faults do to them, and what searches find in them.
 
+mod forwarder;
+mod silence;
 mod store;
 #[path = "../../maelstrom/tests/programs/built.rs"]
 mod switches;
@@ -25,6 +27,9 @@ impl Interpreter for Wasi {
     fn load(&self, wasm: &[u8]) -> Result<Box<dyn Loaded>, wasi::Refusal> {
         if wasm == SLEEPER {
             return Ok(Box::new(Sleeper));
+        }
+        if let Some(mode) = forwarder::Mode::from_bytes(wasm) {
+            return Ok(Box::new(mode));
         }
         if let Some(store) = Store::from_bytes(wasm) {
             return Ok(Box::new(store));
