@@ -202,3 +202,23 @@ test("a search whose panel is out of view counts its runs in a notice, which sto
   await page.locator('[data-hunt="over"]').waitFor();
   assert.deepEqual(errors, []);
 });
+
+test("a search whose runs have no verdict says why, and opens one of them", async () => {
+  const { page, errors } = await withScript(
+    `promise linearizable
+disk stored = 0
+on request get(key) { reply stored }
+`,
+    '[start]\nn1 = { stored = 7 }\n[[workload]]\nops = [{ get = { key = "x" } }]\nthink = "50ms"',
+  );
+  await page.locator('[data-action="hunt-start"]').click();
+  await becomes(() => page.locator("[data-not-green]").allTextContents().then(String), /^Unknown so far, because .*without a verdict/);
+  const reasons = page.locator("[data-without-verdict]");
+  await becomes(() => reasons.innerText(), /cannot judge the run: [\d,]+\.[^]*the start was given/);
+  assert.deepEqual(await violations(page), []);
+  const before = await page.evaluate(() => location.hash);
+  await reasons.getByRole("button", { name: "Open that run" }).click();
+  await becomes(() => page.evaluate((hash) => location.hash !== hash, before), true);
+  await becomes(() => page.locator('.hunt[data-hunt="running"]').count(), 0);
+  assert.deepEqual(errors, []);
+});

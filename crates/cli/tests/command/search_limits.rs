@@ -68,6 +68,24 @@ fn runs_that_end_at_a_limit_are_not_counted_as_fine() {
 }
 
 #[test]
+fn parts_add_up_their_runs_without_a_verdict_by_reason() {
+    let script = "promise linearizable\ndisk stored = 0\non request get(key) { reply stored }\n";
+    let more = "[start]\nn1 = { stored = 7 }\n[[workload]]\nthink = '50ms'\nops = [{ get = { key = 'x' } }]";
+    let path = scripted("given-start.toml", script, more);
+    let part = |nth: u32| {
+        let output = run(&["hunt", &path, "--json", "--threads", "1", "--runs", "10", "--part", &format!("{nth}/2")]);
+        file(&format!("given-start-{nth}.json"), out(&output).as_bytes())
+    };
+    let merged = run(&["hunt", "--json", "--merge", &part(1), &part(2)]);
+    let told = totals(&merged);
+    assert_eq!((code(&merged), &told["not-green"]), (1, &json!(["mostly-without-verdict"])));
+    let first = &told["without-verdict-by-reason"][0];
+    assert_eq!((&first["reason"], &first["runs"]), (&json!("other"), &told["without-verdict"]));
+    let opened = run(&["run", first["link"].as_str().unwrap()]);
+    assert!(last_line(&opened).ends_with(first["text"].as_str().unwrap()), "{}", out(&opened));
+}
+
+#[test]
 fn a_request_that_is_never_answered_is_announced_and_then_shrunk() {
     let path = scripted("mute.toml", "on request work() { }\n", "[[workload]]\nthink = '100ms'\nops = [{ work = {} }]");
     let hunted = hunt_until(&[&path, "--json"], has_find);

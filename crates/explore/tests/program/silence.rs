@@ -44,8 +44,12 @@ fn is_blamed(scenario: Scenario) -> bool {
 
 #[test]
 fn a_node_that_stays_silent_is_a_find_that_fails_by_itself_and_only_with_the_bug() {
-    let cases =
-        [(Mode::Hangs, 3, STORE), (Mode::OneHangs, 5, STORE), (Mode::CasHangs, 3, STORE), (Mode::Hangs, 3, OWN_REQUESTS)];
+    let cases = [
+        (Mode::Hangs, 3, STORE),
+        (Mode::OneHangs, 5, STORE),
+        (Mode::CasHangs, 3, STORE),
+        (Mode::Hangs, 3, OWN_REQUESTS),
+    ];
     for (mode, nodes, settings) in cases {
         let (mut hunter, catch) = hunt(test(mode, nodes, settings, ""), 100);
         let catch = catch.unwrap_or_else(|| panic!("{mode:?} with {settings} is not found"));
@@ -95,7 +99,8 @@ fn a_test_has_not_passed_before_its_nodes_were_asked_again() {
 #[test]
 fn a_request_that_the_test_cannot_make_is_refused() {
     for request in ["'sync'", "{ final-read = {} }", "{ broadcast = { message = 1 } }", "7"] {
-        let text = format!("[protocol]\nprogram = 'x'\n{STORE}\nmust-answer = {{ request = {request}, within = '60s' }}");
+        let text =
+            format!("[protocol]\nprogram = 'x'\n{STORE}\nmust-answer = {{ request = {request}, within = '60s' }}");
         let error = file::open(&text).err().map(|error| error.to_string()).unwrap_or_default();
         assert!(error.contains("must be a request of the workload"), "{request}: {error}");
     }

@@ -268,10 +268,12 @@ impl Failure {
             self.note_requests(session);
         }
         let mut findings = summary.report.findings.into_iter();
+        let is_silence = self.name == EVERY_REQUEST.name;
         if let Some(finding) =
-            findings.find(|it| it.property == self.name && (it.anomaly.is_some() || it.holds.is_none()))
+            findings.find(|it| it.property == self.name && (it.anomaly.is_some() || it.holds.is_none() || is_silence))
         {
-            let what = capitalised(finding.sentence);
+            // That sentence begins with a node's name.
+            let what = if is_silence { finding.sentence } else { capitalised(finding.sentence) };
             self.told = Some(told!([what], "{what}.", "{what}。"));
         }
         // After the reason why a program stopped comes its last output.
