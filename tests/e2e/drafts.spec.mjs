@@ -57,7 +57,7 @@ test("saved work that is dropped on the editor is loaded into it, and a refusal 
     place.evaluate((target, text) => {
       const dataTransfer = new DataTransfer();
       dataTransfer.items.add(new File([text], "copy.json"));
-      target.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+      target.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true, composed: true }));
     }, text);
   const work = (text, typed) => JSON.stringify({ "netsplit-work": 1, entries: { "drafts.script/echo": JSON.stringify([{ text, running: null, typed }]) } });
   const original = await codeOf(page);

@@ -76,7 +76,7 @@ impl Arguments {
 /// What the command can do.
 #[derive(Debug, Subcommand)]
 pub enum Command {
-    /// List the protocols, the scenarios and bugs of one, or lessons, puzzles, exercises or labs
+    /// List protocols, their scenarios and bugs, or lessons, puzzles, exercises or labs
     ///
     /// Without a name, a terminal gets a line for each protocol, and a pipe or a file gets everything.
     List {
