@@ -5,6 +5,7 @@ use netsplit_exchange::{ExportFormat, export};
 use netsplit_protocols::About;
 use netsplit_protocols::subjects::subjects;
 use netsplit_scenario::{Progress, Session, gallery, open};
+use netsplit_script::token::Kind;
 use netsplit_sim::trace::What;
 use netsplit_sim::{InterventionKind, Span};
 use netsplit_study::lesson::{self, Aids, Step};
@@ -24,6 +25,23 @@ pub fn outline() -> String {
         json!({ "title": pair(title), "protocols": protocols.into_iter().map(protocol).collect::<Value>() })
     });
     json!({ "subjects": subjects.collect::<Value>(), "lessons": lesson::NAMES }).to_string()
+}
+
+/// The tokens of a script that have a colour, as JSON: the kind of each, and its start and end in bytes.
+#[wasm_bindgen]
+pub fn script_colours(text: &str) -> String {
+    let mut coloured = Vec::new();
+    for token in netsplit_script::highlight(text) {
+        let kind = match token.kind {
+            Kind::Keyword => "keyword",
+            Kind::Comment => "comment",
+            Kind::Number => "number",
+            Kind::Text => "string",
+            _ => continue,
+        };
+        coloured.push(json!([kind, token.from, token.to]));
+    }
+    Value::from(coloured).to_string()
 }
 
 fn pair<'a>(text: impl Into<Bilingual<&'a str>>) -> Value {

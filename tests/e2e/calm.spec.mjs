@@ -52,7 +52,7 @@ test("the laboratory opens with at most 35 controls, and a click on a node makes
   assert.deepEqual(errors, []);
 });
 
-test("without notes, a first scenario opens with one sentence and at most 21 controls, and the page remembers what was opened", async () => {
+test("without notes, a first scenario opens with one sentence and at most 22 controls, and the page remembers what was opened", async () => {
   const { page, errors, url } = await open("", { reducedMotion: "reduce" });
   const visit = async (scenario, wanted) => {
     await page.goto(`${url}?${scenario}#${scenario}`);
@@ -63,7 +63,7 @@ test("without notes, a first scenario opens with one sentence and at most 21 con
   for (const [scenario, lines] of [["vector-clock/intro", 1], ["paxos/intro", 0]]) {
     await visit(scenario, { figureOnly: "" });
     const names = await controls(page);
-    assert.ok(names.includes("Try to break it") && names.length <= 21, names.join(" | "));
+    assert.ok(names.includes("Try to break it") && names.length <= 22, names.join(" | "));
     assert.equal(await page.locator("[data-narration]").count(), lines);
   }
   assert.deepEqual(await violations(page), []);

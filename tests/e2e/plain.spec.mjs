@@ -30,14 +30,19 @@ test("each protocol and lesson has a page in both languages, with a picture of i
 test("every plain page can be reached from the index, has a title of its own, and all its links arrive", () => {
   const [titles, seen] = [new Set(), new Set([join(DIST, "read/index.html")])];
   const broken = [];
+  // Every page has the sidebar, so most addresses come up many times.
+  const known = new Set();
   for (const file of seen) {
     const html = readFileSync(file, "utf8");
+    const base = pathToFileURL(file);
     const title = html.match(/<html lang="([^"]+)"[^]*<title>(.+)<\/title>/).slice(1).join(": ");
     assert.ok(!titles.has(title), `two pages are called ${title}`);
     titles.add(title);
     assert.match(html, /name="description" content="[^"]{10}/, file);
     for (const [, address] of html.matchAll(/<(?:a|img|link) (?:[^<>]* )?(?:href|src)="(?!https?:)([^"]*)"/g)) {
-      const url = new URL(address, pathToFileURL(file));
+      const url = new URL(address, base);
+      if (known.has(url.href)) continue;
+      known.add(url.href);
       const target = fileURLToPath(url);
       const isPage = target.endsWith(".html");
       const part = `id="${decodeURIComponent(url.hash.slice(1))}"`;
@@ -46,22 +51,23 @@ test("every plain page can be reached from the index, has a title of its own, an
     }
   }
   assert.deepEqual(broken, []);
-  assert.equal(seen.size, below("read", ".html").length);
+  // A form leads to the search.
+  assert.deepEqual(below("read", ".html").filter((name) => !seen.has(join(DIST, "read", name)) && !name.endsWith("search.html")), []);
 });
 
 test("without scripts, the page leads to a lesson that can be read, with the answers to its questions", async () => {
   const { page, requests } = await open("", { fresh: true, waitForStart: false, javaScriptEnabled: false });
   await page.locator("#boot-read").click();
   requests.length = 0;
-  await page.getByRole("link", { name: "One server, one value" }).click();
+  await page.locator("main").getByRole("link", { name: "One server, one value" }).click();
   await page.getByText("Show the answer").click();
-  await becomes(() => page.locator("details").innerText(), /Right: No answer\s+Wrong: x=1\. The value is still on the disk/);
+  await becomes(() => page.locator("main details").innerText(), /Right: No answer\s+Wrong: x=1\. The value is still on the disk/);
   assert.deepEqual(requests.filter((address) => /\.(js|wasm)$/.test(address)), []);
 });
 
 test("plain pages are accessible in both themes, fit a phone, and open their run in the laboratory", async () => {
   const { page, url, errors } = await open("read/zh/index.html", { fresh: true, waitForStart: false, viewport: { width: 390, height: 844 } });
-  for (const name of sample(["embedding", "protocols/ping", "zh/lessons/one-server"], "zh/lessons")) {
+  for (const name of sample(["embedding", "zh/contents", "source/examples/own-protocol/src/main.rs", "protocols/ping", "zh/lessons/one-server"], "zh/lessons")) {
     await page.goto(`${url}read/${name}.html`);
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390, name);
     assert.deepEqual(errors, []);
@@ -73,4 +79,41 @@ test("plain pages are accessible in both themes, fit a phone, and open their run
   await becomes(() => page.title(), /一台服务器/);
   await page.keyboard.press("?");
   await becomes(() => page.locator("[data-action=plain-pages]").evaluate((link) => link.href), `${url}read/zh/index.html`);
+  await page.keyboard.press("Escape");
+  const manual = page.locator(".top").getByRole("link", { name: "手册" });
+  await becomes(() => manual.evaluate((link) => link.href), `${url}read/zh/contents.html`);
+  const { x, width } = await page.locator("#more").boundingBox();
+  assert.ok((await manual.isVisible()) && x + width <= 390);
+});
+
+test("a page of the manual has its place in the sidebar, coloured code, and links to sources", () => {
+  const script = read("read/protocols/script.html");
+  assert.match(script, /<h1>The script language<\/h1>/);
+  assert.match(script, /<details open><summary>Check a design<\/summary>.*aria-current="page">The script language</);
+  assert.equal(script.match(/aria-current/g).length, 1);
+  assert.match(script, /<span class="hljs-keyword">disk<\/span> heard/);
+  assert.match(read("read/libraries.html"), /href="source\/examples\/libraries\//);
+  assert.match(read("read/source/examples/own-protocol/src/main.rs.html"), /<span class="hljs-keyword">fn<\/span>/);
+});
+
+test("the search answers in both languages, by keyboard, and asks no other host", async () => {
+  const { page, url, errors, requests } = await open("read/contents.html", { fresh: true, waitForStart: false, viewport: { width: 390, height: 844 } });
+  await page.getByRole("searchbox").fill("What do the exit codes mean?");
+  await page.keyboard.press("Enter");
+  await page.waitForURL(/search\.html/);
+  const first = () => page.locator("#hits a").evaluateAll((links) => links.slice(0, 3).map((link) => link.href.split("/read/")[1]).join(" "));
+  await becomes(first, /commands\.html#exit-codes/);
+  // The last one is quoted from a page as text, and must not become an element.
+  for (const [typed, wanted] of [["脑裂", /zh\/lessons\/split-brain/], ["怎么评分", /teaching\.html|labs\.html/], ["xyzzy", /^$/], ["iframe", /embedding/]]) {
+    await page.getByRole("searchbox").fill(typed);
+    await becomes(first, wanted);
+  }
+  assert.equal(await page.locator("#hits span :not(mark)").count(), 0);
+  assert.deepEqual([errors, requests.filter((address) => new URL(address, url).origin !== new URL(url).origin)], [[], []]);
+  assert.deepEqual(await violations(page, { bothThemes: true }), []);
+  await page.keyboard.press("ArrowDown");
+  await page.keyboard.press("Enter");
+  await page.waitForURL(/embedding\.html/);
+  await page.goBack();
+  await becomes(first, /embedding/);
 });

@@ -1,41 +1,68 @@
 // The Markdown of docs/ and of lessons as HTML. Links between documents become links between their plain pages.
 
-import { posix } from "node:path";
+import { readFileSync } from "node:fs";
+import { join, posix } from "node:path";
 import { Marked } from "marked";
+import { ROOT } from "./files.mjs";
+import { highlighted } from "./highlight.mjs";
 import { escape } from "./page.mjs";
 
 /** Search engines show about so many characters of a description. */
 const LONGEST_DESCRIPTION = 160;
 
-/** The file below read/ for a path from docs/. Nothing if the site lacks it, as it lacks the source code. */
+const RENAMED = new Map([
+  ["../README.md", "about.html"],
+  ["../CONTRIBUTING.md", "contributing.html"],
+  ["README.md", "contents.html"],
+  ["rules", "rules/index.html"],
+]);
+
+/** What a link in the document at `from` leads to. Both paths are from docs/. */
+export const linked = (from, href) => posix.relative("/checkout/docs", posix.join("/checkout/docs", posix.dirname(from), href.split("#")[0]));
+
+/** Whether a path from docs/ is a file or folder of the source code. */
+export const isSource = (path) => path.startsWith("../") && !RENAMED.has(path);
+
+/** The file below read/ for a path from docs/. */
 export function plainPath(path) {
-  if (path === "../README.md") return "about.html";
-  const inDocs = path.replace(/^\.\.\/docs\//, "");
-  if (inDocs === "README.md") return "contents.html";
-  if (inDocs === "rules") return "rules/index.html";
-  return /^[^.].*\.(md|gif|png|svg)$/.test(inDocs) ? inDocs.replace(/\.md$/, ".html") : undefined;
+  // Some hosts do not serve names that begin with a dot.
+  if (isSource(path)) return `source/${path.slice("../".length).replace(/(^|\/)\./g, "$1")}.html`;
+  return RENAMED.get(path) ?? path.replace(/\.md$/, ".html");
+}
+
+const isRelative = (href) => !/^([a-z]+:|#)/.test(href);
+
+/** The paths that a document links to. */
+export function links({ path, text }) {
+  const marked = new Marked();
+  const paths = [];
+  marked.walkTokens(marked.lexer(text), ({ type, href }) => {
+    if (type === "link" && isRelative(href)) paths.push(linked(path, href));
+  });
+  return paths;
 }
 
 /** The text of tokens, without their marks. */
-const words = (tokens) => tokens.map((token) => (token.tokens ? words(token.tokens) : (token.text ?? ""))).join("");
+export const words = (tokens) => tokens.map((token) => (token.tokens ? words(token.tokens) : (token.text ?? ""))).join("");
 
 /** The anchor that GitHub gives a heading, so that the same links work there and here. */
-const anchor = (text) => text.toLowerCase().replace(/[^\p{L}\p{N} _-]/gu, "").replaceAll(" ", "-");
+export const anchor = (text) => text.toLowerCase().replace(/[^\p{L}\p{N} _-]/gu, "").replaceAll(" ", "-");
+
+const titleOf = (path) => summary(readFileSync(join(ROOT, "docs", path), "utf8").split("\n", 1)[0]).title;
 
 /** Writes the document at `path` (from docs/) for `page`. HTML in it stays text. */
 function renderer(page, path) {
   const seen = new Map();
   const address = (href) => {
     if (/^#.*\//.test(href)) return page.toLab(href.slice(1)); // A run or a lesson: no heading's anchor has a slash.
-    if (/^(https?:|#)/.test(href)) return href;
-    const [file, part] = href.split("#");
-    const target = plainPath(posix.join(posix.dirname(path), file));
-    return target && page.to(target) + (part ? `#${part}` : "");
+    if (!isRelative(href)) return href;
+    const target = linked(path, href);
+    const part = isSource(target) ? undefined : href.split("#")[1];
+    return page.to(plainPath(target)) + (part ? `#${part}` : "");
   };
   return {
     html: ({ text }) => escape(text),
-    // What scrolls must be reachable by the keyboard.
-    code: ({ text }) => `<pre tabindex="0"><code>${escape(text)}</code></pre>\n`,
+    code: ({ text, lang }) => highlighted(text, lang),
     heading({ tokens, depth }) {
       const id = anchor(words(tokens));
       const earlier = seen.get(id) ?? 0;
@@ -43,10 +70,12 @@ function renderer(page, path) {
       return `<h${depth} id="${id}${earlier ? `-${earlier}` : ""}">${this.parser.parseInline(tokens)}</h${depth}>\n`;
     },
     link({ href, tokens }) {
-      const text = this.parser.parseInline(tokens);
-      return address(href) ? `<a href="${escape(address(href))}">${text}</a>` : text;
+      // Here, the pages have titles and no names of files.
+      const namesFile = /^\S+\.md$/.test(words(tokens)) && isRelative(href) && href.includes(".md");
+      const text = namesFile ? escape(titleOf(linked(path, href))) : this.parser.parseInline(tokens);
+      return `<a href="${escape(address(href))}">${text}</a>`;
     },
-    image: ({ href, text }) => `<img src="${escape(address(href) ?? href)}" alt="${escape(text)}" loading="lazy">`,
+    image: ({ href, text }) => `<img src="${escape(address(href))}" alt="${escape(text)}" loading="lazy">`,
   };
 }
 

@@ -7,13 +7,15 @@ const ENGLISH = { tag: "en", name: "English", folder: "", side: 0, query: "" };
 const CHINESE = { tag: "zh-Hans", name: "简体中文", folder: "zh/", side: 1, query: "?lang=zh" };
 export const LANGUAGES = [ENGLISH, CHINESE];
 
-const POLICY = "default-src 'none'; style-src 'self'; img-src 'self'; font-src 'self'; base-uri 'none'; form-action 'none'";
+const POLICY = "default-src 'none'; style-src 'self'; img-src 'self'; font-src 'self'; base-uri 'none'; form-action 'self'";
+/** Only the page of the search runs a script. Pagefind is WebAssembly, and fetches parts of its index. */
+const POLICY_WITH_SCRIPT = `${POLICY}; script-src 'self' 'wasm-unsafe-eval'; connect-src 'self'`;
 
-const SECTIONS = {
-  lessons: ["Lessons", "课程"],
-  protocols: ["Protocols", "协议"],
-  manual: ["Manual", "手册"],
-};
+const SECTIONS = [
+  ["index.html", "#lessons", ["Lessons", "课程"]],
+  ["index.html", "#protocols", ["Protocols", "协议"]],
+  ["contents.html", "", ["Manual", "手册"]],
+];
 
 /** A text as it can stand in an element or an attribute. */
 export const escape = (text) => text.replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
@@ -56,16 +58,25 @@ export class Page {
     return `${this.to("..")}/${this.language.query}${fragment ? `#${fragment}` : ""}`;
   }
 
-  /** The whole file. `title` and `description` are plain text, and `main` is HTML. */
-  frame({ title, description, main }) {
+  /** A plain form, so that no page needs a script for it. */
+  searchForm() {
+    const label = this.say(["Search the manual", "搜索手册"]);
+    return `<form role="search" action="${this.toPage("search.html")}">
+<input type="search" name="q" aria-label="${label}" placeholder="${label}" autocomplete="off" autocapitalize="none" maxlength="200">
+<button>${this.say(["Search", "搜索"])}</button>
+</form>`;
+  }
+
+  /** The whole file. `title` and `description` are plain text. `main` and `navigation` are HTML. `script` is a path. */
+  frame({ title, description, main, script }, navigation) {
     const other = LANGUAGES.find((language) => language !== this.language);
     const translation = this.to(other.folder + (this.isTranslated ? this.name : "index.html"));
-    const section = ([id, words]) => `<a href="${this.toPage("index.html")}#${id}">${this.say(words)}</a>`;
+    const section = ([name, part, words]) => `<a href="${this.toPage(name)}${part}">${this.say(words)}</a>`;
     const html = `<!doctype html>
 <html lang="${this.language.tag}">
 <head>
 <meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="${POLICY}">
+<meta http-equiv="Content-Security-Policy" content="${script ? POLICY_WITH_SCRIPT : POLICY}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
 <meta name="referrer" content="no-referrer">
@@ -73,20 +84,22 @@ export class Page {
 <meta name="description" content="${escape(description)}">
 <link rel="icon" type="image/svg+xml" href="${this.to("../netsplit.svg")}">
 <link rel="stylesheet" href="${this.to("read.css")}">
-</head>
-<body>
+${script ? `<script type="module" src="${this.to(script)}"></script>\n` : ""}</head>
+<body class="plain">
 <header>
 <a class="brand" href="${this.toPage("index.html")}"><img src="${this.to("../netsplit.svg")}" alt="" width="22" height="22">Netsplit</a>
-<nav>${Object.entries(SECTIONS).map(section).join(" ")}
+${script ? "" : this.searchForm()}
+<nav aria-label="${this.say(["Site", "站点"])}">${SECTIONS.map(section).join(" ")}
 <a href="${translation}" lang="${other.tag}" hreflang="${other.tag}">${other.name}</a></nav>
 <a class="to-lab" href="${this.toLab()}">${this.say(["Open the laboratory", "打开实验室"])}</a>
 </header>
 <main>
 ${main}
 </main>
+${navigation}
 </body>
 </html>
 `;
-    return { path: this.path, html };
+    return html;
   }
 }

@@ -1,6 +1,8 @@
-// The kinds of plain pages: the index, a protocol, a lesson, and a page of the manual.
+// The kinds of plain pages: the index, a protocol, a lesson, the manual's contents and pages, and the search.
+// Each returns what `Page.frame` takes, with its page.
 
-import { article, lessonText, plainPath, summary } from "./markdown.mjs";
+import { entryPath } from "./contents.mjs";
+import { anchor, article, lessonText, plainPath, summary } from "./markdown.mjs";
 import { Page, escape } from "./page.mjs";
 
 const each = (items, write) => items.map(write).join("\n");
@@ -14,7 +16,7 @@ const entry = (href, title, about) => `<li><a href="${href}">${title}</a> <span>
 const button = (href, words) => `<a class="button" href="${href}">${words}</a>`;
 
 /** A heading and its contents; nothing if there are none. */
-const section = (heading, contents) => (contents ? `<h2>${heading}</h2>\n${contents}` : "");
+const section = (heading, contents) => (contents ? `<h2 id="part-${anchor(heading)}">${heading}</h2>\n${contents}` : "");
 
 const list = (kind, items, write) => (items.length > 0 ? `<ul class="${kind}">\n${each(items, write)}\n</ul>` : "");
 
@@ -32,7 +34,7 @@ function figure(page, { path, width, height, from, to }, about = "") {
 </figure>`;
 }
 
-export function indexPage(page, { lessons, subjects, manual }) {
+export function indexPage(page, { lessons, subjects, groups }) {
   const title = page.pick(["Distributed systems, step by step", "一步一步看懂分布式系统"]);
   const description = page.pick([
     "Netsplit runs real protocols such as Raft and Paxos on a simulated network. You can crash nodes, cut links, step back in time, and see why something happened.",
@@ -40,10 +42,7 @@ export function indexPage(page, { lessons, subjects, manual }) {
   ]);
   const lesson = (it) => entry(page.toPage(`lessons/${it.name}.html`), page.say(it.title), page.say(it.about));
   const protocol = (it) => entry(page.toPage(`protocols/${it.name}.html`), page.say(it.title), page.say(it.summary));
-  const document = ({ path, text }) => {
-    const { title, description } = summary(text);
-    return entry(page.to(plainPath(path)), escape(title), escape(description));
-  };
+  const group = (it) => `<li><a href="${page.toPage("contents.html")}#${anchor(it.title[0])}">${page.say(it.title)}</a></li>`;
   const main = `<h1>${title}</h1>
 <p class="lead">${description}</p>
 <p>${button(page.toLab(), page.say(["Open the laboratory", "打开实验室"]))}</p>
@@ -54,8 +53,8 @@ export function indexPage(page, { lessons, subjects, manual }) {
 <h2 id="protocols">${page.say(["Protocols", "协议"])}</h2>
 ${each(subjects, (it) => `<h3>${page.say(it.title)}</h3>\n${list("entries columns", it.protocols, protocol)}`)}
 <h2 id="manual">${page.say(["Manual", "手册（英文）"])}</h2>
-<ul class="entries columns" lang="en">\n${each(manual, document)}\n</ul>`;
-  return page.frame({ title, description, main });
+${list("entries columns", groups, group)}`;
+  return { page, title, description, main };
 }
 
 /** The pseudo-code, under the headings that it has in the laboratory. */
@@ -75,18 +74,20 @@ ${section(page.say(["Invariants", "不变式"]), list("rules", invariants, named
 ${section(page.say(["Known bugs", "已知错误"]), list("rules", bugs, named))}`;
 }
 
-export function protocolPage(page, protocol) {
-  const { title, summary, source, scenarios, picture } = protocol;
+/** `listed` is its entry in the manual's contents, if it has one. Such a page is a reference, so its text comes before the run. */
+export function protocolPage(page, protocol, listed) {
+  const { summary, source, scenarios, picture } = protocol;
+  const { title } = listed ?? protocol;
   const [first] = scenarios;
   const scenario = (it) => entry(page.toLab(it.name), page.say(it.title), lessonText(page, page.pick(it.watch), { inline: true }));
+  const run = picture ? figure(page, picture, `<strong>${page.say(first.title)}${page.pick([".", "。"])}</strong>`) : "";
   const main = `<h1>${page.say(title)}</h1>
 <p class="lead">${page.say(summary)}</p>
-${source ? `<p class="note" lang="en">${escape(source)}</p>` : ""}
+${source && !listed ? `<p class="note" lang="en">${escape(source)}</p>` : ""}
 <p>${button(page.toLab(first?.name), page.say(["Run it in the laboratory", "在实验室中运行"]))}</p>
-${picture ? figure(page, picture, `<strong>${page.say(first.title)}${page.pick([".", "。"])}</strong>`) : ""}
-${protocolText(page, protocol)}
+${listed ? protocolText(page, protocol) + run : run + protocolText(page, protocol)}
 ${section(page.say(["Runs to try", "可以尝试的运行"]), list("entries", scenarios, scenario))}`;
-  return page.frame({ title: page.pick(title), description: page.pick(summary), main });
+  return { page, title: page.pick(title), description: page.pick(summary), main };
 }
 
 /** The answers to a step's question. Which one is right stays folded, so that the reader can think first. */
@@ -114,18 +115,50 @@ ${figure(page, picture)}
 <h2>${page.say(["The steps", "步骤"])}</h2>
 <ol class="steps">\n${each(steps, step)}\n</ol>
 ${onward ? `<p class="next">${page.say(["Next lesson:", "下一课："])} ${onward}</p>` : ""}`;
-  return page.frame({ title: page.pick([`Lesson: ${title[0]}`, `课程：${title[1]}`]), description: page.pick(about), main });
+  return { page, title: page.pick([`Lesson: ${title[0]}`, `课程：${title[1]}`]), description: page.pick(about), main };
+}
+
+export function contentsPage(page, groups, subjects) {
+  const title = page.pick(["The manual", "手册"]);
+  const description = page.pick([
+    "Start with the group that says what you want to do, or search.",
+    "手册的正文只有英文版。课程和协议有中文页面，搜索时也可以用中文。",
+  ]);
+  const document = (it) => entry(page.to(entryPath(page, it)), page.say(it.title), `<span lang="en">${lessonText(page, it.about, { inline: true })}</span>`);
+  const group = (it) => `<h2 id="${anchor(it.title[0])}">${page.say(it.title)}</h2>\n${list("entries columns", it.entries, document)}`;
+  const protocol = (it) => `<a href="${page.toPage(`protocols/${it.name}.html`)}">${page.say(it.title)}</a>`;
+  const subject = (it) => `<tr><th scope="row">${page.say(it.title)}</th><td>${it.protocols.map(protocol).join(page.pick([", ", "、"]))}</td></tr>`;
+  const main = `<h1>${title}</h1>
+<p class="lead">${description}</p>
+${each(groups, group)}
+<h2 id="protocols">${page.say(["Protocols", "协议"])}</h2>
+<table>\n${each(subjects, subject)}\n</table>`;
+  return { page, title, description, main };
+}
+
+/** www/read/search.js fills it. */
+export function searchPage(page) {
+  const title = page.pick(["Search", "搜索"]);
+  const description = page.pick(["Search the manual, the protocols and the lessons.", "搜索手册、协议和课程，中文或英文都可以。"]);
+  const contents = `<a href="${page.toPage("contents.html")}">${page.say(["The contents list every page.", "目录列出了所有页面。"])}</a>`;
+  const main = `<h1>${title}</h1>
+${page.searchForm()}
+<noscript><p>${page.say(["The search needs JavaScript.", "搜索需要 JavaScript。"])} ${contents}</p></noscript>
+<p id="state" class="note" role="status">${description}</p>
+<ul id="hits" class="entries"></ul>
+<button id="more" class="button" type="button" hidden>${page.say(["Show more", "显示更多"])}</button>`;
+  return { page, title, description, main, script: "search/search.js" };
 }
 
 export function manualPage(document) {
   const page = new Page(plainPath(document.path));
   const { title, description } = summary(document.text);
   const main = `<h1>${escape(title)}</h1>\n${article(page, document)}`;
-  return page.frame({ title: `Manual: ${title}`, description, main });
+  return { page, title: `Manual: ${title}`, description, main };
 }
 
 export function rulesPage(page, rules) {
   const [title, description] = ["Rules and tests", "Which test exercises which line of each protocol's pseudo-code."];
   const link = ({ path, text }) => `<li><a href="${page.to(plainPath(path))}">${escape(summary(text).title)}</a></li>`;
-  return page.frame({ title, description, main: `<h1>${title}</h1>\n<p>${description}</p>\n${list("rules", rules, link)}` });
+  return { page, title, description, main: `<h1>${title}</h1>\n<p>${description}</p>\n${list("rules", rules, link)}` };
 }

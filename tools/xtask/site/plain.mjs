@@ -1,19 +1,23 @@
-// Writes the plain pages of a built site: `node plain.mjs FOLDER`. They need neither scripts nor WebAssembly. Their texts
+// Writes the plain pages of a built site: `node plain.mjs FOLDER [KEPT]`. Only their search needs a script. Their texts
 // come from docs/ and from the site's own program, which also draws the runs (src/outline.rs).
+// With KEPT, a copy of them is kept in that folder, and used again until the manual changes.
 
-import { cpSync, existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { readContents } from "./contents.mjs";
+import { ROOT, read } from "./files.mjs";
+import { colourScriptsWith } from "./highlight.mjs";
+import { keeping } from "./kept.mjs";
+import { navigation } from "./navigation.mjs";
 import { LANGUAGES, Page } from "./page.mjs";
-import { indexPage, lessonPage, manualPage, protocolPage, rulesPage } from "./pages.mjs";
+import { contentsPage, indexPage, lessonPage, manualPage, protocolPage, rulesPage, searchPage } from "./pages.mjs";
 import { picture } from "./picture.mjs";
 import { loadProgram } from "./program.mjs";
+import { writeSearch } from "./search.mjs";
+import { sourcePages } from "./sources.mjs";
 
-const ROOT = join(dirname(fileURLToPath(import.meta.url)), "../../..");
-const site = process.argv[2];
+const [site, kept] = process.argv.slice(2);
 const out = join(site, "read");
-
-const read = (...path) => readFileSync(join(...path), "utf8");
 
 function write(path, text) {
   mkdirSync(dirname(join(out, path)), { recursive: true });
@@ -33,53 +37,86 @@ function documents(folder) {
   return names.sort().map((name) => ({ path: folder + name, text: read(ROOT, "docs", folder, name) }));
 }
 
-/** Makes the site's page link to the plain pages: on its loading screen, and in its help (src/app/panels/shell/help.rs). */
+/** Makes the site's page link to the plain pages: on its loading screen, and in its top bar and help (src/app/panels/shell). */
 function linkFromLaboratory() {
   const help = '<link rel="help" href="read/index.html">';
   const page = read(site, "index.html").replace(help, "").replace("</head>", `${help}</head>`);
   writeFileSync(join(site, "index.html"), page.replace('<p hidden><a id="boot-read"', '<p><a id="boot-read"'));
 }
 
-const program = await loadProgram(site);
-const { subjects, lessons: lessonNames } = JSON.parse(program.outline());
-rmSync(out, { recursive: true, force: true });
-
-const protocols = subjects.flatMap((subject) => subject.protocols);
-for (const protocol of protocols) {
-  const article = join(ROOT, "docs/protocols", `${protocol.name}.md`);
-  protocol.article = existsSync(article) ? read(article) : "";
-  const [first] = protocol.scenarios;
-  protocol.picture = first && draw(program.Played.scenario(first.name), `runs/protocol-${protocol.name}.svg`);
+/** The protocols and lessons, with their texts and the pictures of their runs. */
+function protocolsAndLessons(program) {
+  const { subjects, lessons: lessonNames } = JSON.parse(program.outline());
+  const protocols = subjects.flatMap((subject) => subject.protocols);
+  for (const protocol of protocols) {
+    const article = join(ROOT, "docs/protocols", `${protocol.name}.md`);
+    protocol.article = existsSync(article) ? read(article) : "";
+    const [first] = protocol.scenarios;
+    protocol.picture = first && draw(program.Played.scenario(first.name), `runs/protocol-${protocol.name}.svg`);
+  }
+  const lessons = lessonNames.map((name) => {
+    const played = program.Played.lesson(read(site, "lessons", `${name}.toml`));
+    return { name, ...JSON.parse(played.outline()).lesson, picture: draw(played, `runs/lesson-${name}.svg`) };
+  });
+  return { subjects, protocols, lessons };
 }
 
-const lessons = lessonNames.map((name) => {
-  const played = program.Played.lesson(read(site, "lessons", `${name}.toml`));
-  return { name, ...JSON.parse(played.outline()).lesson, picture: draw(played, `runs/lesson-${name}.svg`) };
-});
+function writeStyles() {
+  const styles = read(site, read(site, "index.html").match(/styles-\w+\.css/)[0]);
+  const typeface = styles.match(/@font-face.*\n/)?.[0].replace("url(", "url(../") ?? "";
+  const files = ["styles/tokens.css", "read/read.css", "read/manual.css"];
+  write("read.css", typeface + files.map((name) => read(ROOT, "www", name)).join(""));
+}
 
-const readme = { path: "../README.md", text: read(ROOT, "README.md").replace("# ", "# About ") };
-// The manual's contents come first, and have the order in which to read the rest.
-const contents = read(ROOT, "docs/README.md");
-const place = ({ path }) => (path === "README.md" ? 0 : contents.indexOf(`| [${path}]`) >>> 0);
-const isOfProtocol = ({ path }) => protocols.some(({ name }) => path === `protocols/${name}.md`);
-const others = [...documents(""), ...documents("protocols/")].filter((document) => !isOfProtocol(document));
-const manual = [readme, ...others.sort((a, b) => place(a) - place(b))];
-const rules = documents("rules/");
+async function writePages() {
+  const program = await loadProgram(site);
+  colourScriptsWith(program.script_colours);
+  const { subjects, protocols, lessons } = protocolsAndLessons(program);
 
-const pages = [
-  ...LANGUAGES.flatMap((language) => [
-    indexPage(new Page("index.html", language), { lessons, subjects, manual }),
-    ...protocols.map((protocol) => protocolPage(new Page(`protocols/${protocol.name}.html`, language), protocol)),
-    ...lessons.map((lesson, at) => lessonPage(new Page(`lessons/${lesson.name}.html`, language), lesson, lessons[at + 1])),
-  ]),
-  ...[...manual, ...rules].map(manualPage),
-  rulesPage(new Page("rules/index.html"), rules),
-];
-for (const { path, html } of pages) write(path, html);
+  const all = [
+    { path: "../README.md", text: read(ROOT, "README.md").replace("# ", "# About ") },
+    { path: "../CONTRIBUTING.md", text: read(ROOT, "CONTRIBUTING.md") },
+    ...documents("").filter(({ path }) => path !== "README.md"),
+    ...documents("protocols/"),
+  ];
+  const groups = readContents(all, protocols);
+  const entries = groups.flatMap((group) => group.entries);
+  const entryOf = (protocol) => entries.find(({ path }) => path === `protocols/${protocol.name}.md`);
+  const manual = all.filter(({ path }) => !protocols.some(({ name }) => path === `protocols/${name}.md`));
+  const rules = documents("rules/");
+  // A protocol that has a place in one of the groups, as the script language has, is not listed a second time.
+  const unlisted = subjects
+    .map(({ title, protocols }) => ({ title, protocols: protocols.filter((it) => !entryOf(it)) }))
+    .filter((subject) => subject.protocols.length > 0);
 
-const styles = read(site, read(site, "index.html").match(/styles-\w+\.css/)[0]);
-const typeface = styles.match(/@font-face.*\n/)?.[0].replace("url(", "url(../") ?? "";
-write("read.css", typeface + read(ROOT, "www/styles/tokens.css") + read(ROOT, "www/read/read.css"));
-for (const name of ["figures", "pictures", "picture.png"]) cpSync(join(ROOT, "docs", name), join(out, name), { recursive: true });
+  const searched = [
+    ...manual.map(manualPage),
+    ...LANGUAGES.flatMap((language) => [
+      ...protocols.map((it) => protocolPage(new Page(`protocols/${it.name}.html`, language), it, entryOf(it))),
+      ...lessons.map((it, at) => lessonPage(new Page(`lessons/${it.name}.html`, language), it, lessons[at + 1])),
+    ]),
+  ];
+  const pages = [
+    ...searched,
+    ...LANGUAGES.flatMap((language) => [
+      indexPage(new Page("index.html", language), { lessons, subjects, groups }),
+      contentsPage(new Page("contents.html", language), groups, unlisted),
+      searchPage(new Page("search.html", language)),
+    ]),
+    ...rules.map(manualPage),
+    rulesPage(new Page("rules/index.html"), rules),
+    ...sourcePages([...all, ...rules]),
+  ];
+  for (const contents of pages) {
+    const { page } = contents;
+    write(page.path, page.frame(contents, navigation(contents, { groups, subjects: unlisted, lessons })));
+  }
+  writeStyles();
+  for (const name of ["figures", "pictures", "picture.png"]) cpSync(join(ROOT, "docs", name), join(out, name), { recursive: true });
+  await writeSearch(join(out, "search"), searched, groups);
+  console.log(`${pages.length} plain pages are in ${out}`);
+}
+
+rmSync(out, { recursive: true, force: true });
+await (kept ? keeping(out, kept, writePages) : writePages());
 linkFromLaboratory();
-console.log(`${pages.length} plain pages are in ${out}`);

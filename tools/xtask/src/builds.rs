@@ -6,7 +6,7 @@ use std::process::Command;
 
 use crate::project::Project;
 use crate::setup::Need;
-use crate::{Failure, dist, process, serve};
+use crate::{Failure, dist, plain_pages, process, serve};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Build {
@@ -47,7 +47,7 @@ impl Build {
                 let mut build = project.command("trunk", &["build", serve::SHARED_WITH_TESTS, "--dist"]);
                 build.arg(test_page(project));
                 process::succeed(build, &log)?;
-                dist::add_plain_pages(project, &test_page(project), &log)
+                plain_pages::add_to_site(project, &test_page(project), &log)
             }
             Build::ReleasedPage => dist::build(project, &log),
         }

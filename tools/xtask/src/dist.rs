@@ -10,7 +10,7 @@ use std::process::ExitCode;
 use crate::compress::Effort;
 use crate::project::{Project, entries};
 use crate::setup::{self, Need};
-use crate::{Failure, compress, folders, process, report};
+use crate::{Failure, compress, folders, plain_pages, process, report};
 
 /// Bytes as brotli of all that a first visit waits for. It guards against accidents, such as a large dependency.
 const BUDGET: usize = 4_000_000;
@@ -60,14 +60,8 @@ pub fn finish_folder(project: &Project, site: &Path) -> Result<(), Failure> {
 /// Adds the plain pages and the compressed copies. They come after Trunk has listed the files for the service worker, so no
 /// visitor's browser fetches them unasked.
 fn finish(project: &Project, site: &Path, effort: Effort, log: &Path) -> Result<(), Failure> {
-    add_plain_pages(project, site, log)?;
+    plain_pages::add_to_site(project, site, log)?;
     compress::write_copies(site, effort)
-}
-
-pub fn add_plain_pages(project: &Project, site: &Path, log: &Path) -> Result<(), Failure> {
-    let mut write = project.command("node", &["tools/xtask/site/plain.mjs"]);
-    write.arg(site);
-    process::succeed(write, log)
 }
 
 /// A table of index.html and the files that it names. It is an error if they exceed the budget.

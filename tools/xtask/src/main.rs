@@ -24,6 +24,7 @@ mod offline;
 mod package;
 mod page;
 mod passed;
+mod plain_pages;
 mod policy;
 mod process;
 mod process_tree;

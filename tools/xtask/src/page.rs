@@ -5,7 +5,8 @@ use std::{env, fs};
 
 use crate::project::Project;
 use crate::{
-    Failure, editor, interpreter, javascript, offline, policy, programs, scenarios, styles, typeface, wasm_opt,
+    Failure, editor, interpreter, javascript, offline, plain_pages, policy, programs, scenarios, styles, typeface,
+    wasm_opt,
 };
 
 pub fn finish() -> Result<(), Failure> {
@@ -35,11 +36,19 @@ pub fn finish() -> Result<(), Failure> {
     }
     let mut html = with_program_size(&program, &html)?;
     // The page that the tests open is a debug build without that script.
-    if debug && policy::has_reload_script(&html) {
+    let reloads = policy::has_reload_script(&html);
+    if debug && reloads {
         html = policy::relaxed(&html)?;
     }
     fs::write(&page, html).map_err(cannot)?;
-    if debug { Ok(()) } else { offline::list_files(staging) }
+    if !debug {
+        offline::list_files(staging)?;
+    }
+    // After that list, so that no browser fetches the manual unasked.
+    if reloads || env::var_os(plain_pages::SERVED).is_some() {
+        plain_pages::add_to_served_site(&project, staging);
+    }
+    Ok(())
 }
 
 /// Tells the loader how many bytes the program has. A host that compresses it announces another length, or none.

@@ -9,7 +9,7 @@ use crate::args::ServeOptions;
 use crate::process::shown;
 use crate::project::Project;
 use crate::setup::{self, Need};
-use crate::{Failure, interpreter, report};
+use crate::{Failure, interpreter, plain_pages, report};
 
 const PORT: u16 = 8080;
 /// With this option of Trunk's, our crates have the features that the WebAssembly tests ask for, and Cargo compiles them once.
@@ -27,6 +27,7 @@ pub fn serve(project: &Project, options: &ServeOptions) -> Result<ExitCode, Fail
 
     let port = options.port.unwrap_or(PORT);
     let mut command = project.command("trunk", &["serve", "--port", &port.to_string()]);
+    command.env(plain_pages::SERVED, "1");
     if options.open {
         command.arg("--open");
     }

@@ -41,9 +41,12 @@ pub(crate) fn Help() -> Html {
 const PLAIN_PAGES: Words =
     words("Read the lessons, protocols and manual as plain pages", "以普通网页阅读课程、协议和手册");
 
-/// The link to the plain pages, if the site has them: Trunk alone does not write them.
+/// A site that was built without the npm packages has none, and neither has one of `trunk build`.
+pub(super) fn has_plain_pages() -> bool {
+    browser::document().query_selector("link[rel=help]").is_ok_and(|link| link.is_some())
+}
+
 fn plain_pages(language: Language) -> Html {
-    let has_them = browser::document().query_selector("link[rel=help]").is_ok_and(|link| link.is_some());
     let index = language.told("read/index.html", "read/zh/index.html");
-    html! { if has_them { <p><a href={index} target="_blank" data-action="plain-pages">{ language.of(PLAIN_PAGES) }</a></p> } }
+    html! { if has_plain_pages() { <p><a href={index} target="_blank" data-action="plain-pages">{ language.of(PLAIN_PAGES) }</a></p> } }
 }

@@ -1,5 +1,6 @@
 //! The top bar: the run's name and status, and the controls for the whole page.
 
+use super::help::has_plain_pages;
 use super::panel_switches;
 use super::title::title_button;
 use super::tools::Tools;
@@ -20,6 +21,7 @@ use netsplit_text::{Words, words};
 use yew::prelude::*;
 
 const UNDO: Words = words("Undo", "撤销");
+const MANUAL: Words = words("Manual", "手册");
 
 pub(crate) fn top_bar(app: &App) -> Html {
     let state = app.state();
@@ -53,6 +55,7 @@ pub(crate) fn top_bar(app: &App) -> Html {
                     { icon(Icon::Link) }<span class="wide">{ language.of(word::SHARE) }</span>
                 </button>
             }
+            { manual(language) }
             <Tools />
         </header>
     }
@@ -70,9 +73,23 @@ pub(crate) fn setting(app: &App) -> Html {
         <>
             { icon_button(theme.0, language.of(theme.1), on_command(app, Command::Theme)) }
             { language_choice(app) }
+            { manual(language) }
             <button type="button" class="button bare" onclick={on_command(app, Command::Help)} data-action="help"
                 title={Command::Help.title(language)} aria-label={language.of(word::OPEN_HELP)}>{ icon(Icon::Help) }</button>
         </>
+    }
+}
+
+/// The link to the manual. It opens another tab, so that the run stays.
+fn manual(language: Language) -> Html {
+    let contents = language.told("read/contents.html", "read/zh/contents.html");
+    let name = language.of(MANUAL);
+    html! {
+        if has_plain_pages() {
+            <a class="button bare turn to-manual" href={contents} target="_blank" data-action="manual" title={name} aria-label={name}>
+                { icon(Icon::Book) }<span class="wide">{ name }</span>
+            </a>
+        }
     }
 }
 

@@ -1,0 +1,176 @@
+// The page of the search. tools/xtask/site/search.mjs writes the indexes beside this file. Includes Pagefind: see licence.txt.
+
+import { essentialWords, hasChinese, inEnglish, standsIn } from "./query.js";
+
+/** @typedef {{url: string, raw_url: string, content: string, excerpt: string, meta: {title: string, within?: string}}} Section */
+/** @typedef {{id: string, score: number, data: () => Promise<Section>}} Hit */
+
+const HITS_AT_A_TIME = 10;
+const TYPING_PAUSE_MS = 150;
+/** A longer question is cut, because each word may cost a search. */
+const MOST_WORDS = 8;
+/** Each Chinese hit is loaded to be checked. */
+const MOST_CHINESE_HITS = 40;
+
+const isChinesePage = document.documentElement.lang !== "en";
+/** @param {string} english @param {string} chinese */
+const say = (english, chinese) => (isChinesePage ? chinese : english);
+/** @param {string} path */
+const beside = (path) => new URL(path, import.meta.url).href;
+/** @param {string} selector */
+const element = (selector) => /** @type {HTMLElement} */ (document.querySelector(selector));
+
+const field = /** @type {HTMLInputElement} */ (element("[name=q]"));
+const state = element("#state");
+const list = element("#hits");
+const more = element("#more");
+const invitation = state.textContent;
+
+/** The hits that are not shown yet. It is another array for each search. @type {Hit[]} */
+let waiting = [];
+
+/** @type {Map<string, Promise<any>>} */
+const indexes = new Map();
+
+/** @param {string} language */
+async function loadIndex(language) {
+  const { createInstance } = await import(beside(`${language}/pagefind.js`));
+  // A section that has the very word is better than a short one with a similar word.
+  const ranking = { termSimilarity: 5, pageLength: 0.5, metaWeights: { title: 5, within: 2 } };
+  const index = createInstance({ basePath: beside(`${language}/`), language, noWorker: true, excerptLength: 28, ranking });
+  await index.init();
+  return index;
+}
+
+/** The sections that have all words. @param {string} language @param {string[]} words @returns {Promise<Hit[]>} */
+async function find(language, words) {
+  if (words.length === 0) return [];
+  if (!indexes.has(language)) indexes.set(language, loadIndex(language));
+  return (await (await indexes.get(language)).search(words.join(" "))).results;
+}
+
+/** Pagefind shortens a word that it does not know until something matches, even to one letter. @param {Hit} hit @param {string[]} words */
+async function reallyHas(hit, words) {
+  const { meta, content } = await hit.data();
+  return words.every((word) => standsIn(word, `${meta.title} ${meta.within ?? ""} ${content}`));
+}
+
+/** The sections that have all words that the manual knows, and after them those that lack one. @param {string[]} typed */
+async function findEnglish(typed) {
+  const all = [...new Set(typed)].slice(0, MOST_WORDS);
+  /** @param {string} word */
+  const isKnown = async (word) => {
+    const [best] = await find("en", [word]);
+    return best !== undefined && reallyHas(best, [word]);
+  };
+  const known = await Promise.all(all.map(isKnown));
+  const words = all.filter((_, at) => known[at]);
+  const hits = await find("en", words);
+  if (hits.length < HITS_AT_A_TIME) {
+    const partial = await Promise.all(words.map((left) => find("en", words.filter((word) => word !== left))));
+    for (const hit of partial.flat().sort((a, b) => b.score - a.score)) {
+      if (!hits.some(({ id }) => id === hit.id)) hits.push(hit);
+    }
+  }
+  return hits;
+}
+
+/** @param {string[]} words */
+async function findChinese(words) {
+  const hits = (await find("zh-Hans", words.slice(0, MOST_WORDS))).slice(0, MOST_CHINESE_HITS);
+  const fits = await Promise.all(hits.map((hit) => reallyHas(hit, words)));
+  return hits.filter((_, at) => fits[at]);
+}
+
+/** Scores of two indexes cannot be compared, so their hits take turns. @param {Hit[]} first @param {Hit[]} second */
+function inTurns(first, second) {
+  const hits = [];
+  for (let at = 0; at < Math.max(first.length, second.length); at += 1) hits.push(first[at], second[at]);
+  return hits.filter(Boolean);
+}
+
+/** The manual is only in English, so a Chinese question is also asked in English. @param {string} typed */
+async function hitsFor(typed) {
+  const words = essentialWords(typed);
+  if (!hasChinese(typed)) return inTurns(await findEnglish(words), isChinesePage ? await findChinese(words) : []);
+  const dictionary = await (await fetch(beside("chinese.json"))).json();
+  return inTurns(await findChinese(words), await findEnglish(inEnglish(typed, dictionary)));
+}
+
+/** @param {Section} section */
+function entry({ raw_url: path, excerpt, meta }) {
+  const item = document.createElement("li");
+  item.lang = hasChinese(meta.title + excerpt) ? "zh-Hans" : "en";
+  const link = document.createElement("a");
+  link.href = beside(`../${path}`);
+  link.textContent = meta.title;
+  const within = document.createElement("small");
+  within.textContent = meta.within ?? "";
+  const text = document.createElement("span");
+  text.innerHTML = excerpt; // Pagefind has escaped it, and added <mark>.
+  item.append(link, " ", within, text);
+  return item;
+}
+
+/** @param {Hit[]} hits */
+async function nextEntries(hits) {
+  return (await Promise.all(hits.splice(0, HITS_AT_A_TIME).map((hit) => hit.data()))).map(entry);
+}
+
+function fail() {
+  indexes.clear();
+  state.textContent = say("The search could not be loaded. Check your connection, and reload the page.", "无法加载搜索。请检查网络连接，然后刷新页面。");
+}
+
+async function search() {
+  const typed = field.value.trim();
+  history.replaceState(null, "", typed ? `?${new URLSearchParams({ q: typed })}` : location.pathname);
+  const hits = await hitsFor(typed);
+  const count = hits.length;
+  const entries = await nextEntries(hits);
+  if (typed !== field.value.trim()) return; // A later search shows its own.
+  waiting = hits;
+  list.replaceChildren(...entries);
+  more.hidden = waiting.length === 0;
+  if (!typed) state.textContent = invitation;
+  else if (count === 0) state.textContent = say(`Nothing was found for “${typed}”. Try another word.`, `没有找到“${typed}”。请换一个词，或用英文搜索。`);
+  else state.textContent = say(`${count} ${count === 1 ? "result" : "results"} for “${typed}”`, `“${typed}”有 ${count} 个结果`);
+}
+
+async function showMore() {
+  const hits = waiting;
+  const entries = await nextEntries(hits);
+  if (hits !== waiting) return;
+  list.append(...entries);
+  entries[0]?.querySelector("a")?.focus();
+  more.hidden = waiting.length === 0;
+}
+
+/** The arrow keys go from the field through the hits. @param {KeyboardEvent} event */
+function move(event) {
+  if (event.isComposing || !["ArrowDown", "ArrowUp"].includes(event.key)) return;
+  /** @type {HTMLElement[]} */
+  const stops = [field, ...list.querySelectorAll("a")];
+  const at = stops.indexOf(/** @type {HTMLElement} */ (event.target));
+  const next = stops[at + (event.key === "ArrowDown" ? 1 : -1)];
+  if (at < 0 || !next) return;
+  event.preventDefault();
+  next.focus();
+}
+
+let pause = 0;
+field.addEventListener("input", () => {
+  clearTimeout(pause);
+  pause = setTimeout(() => search().catch(fail), TYPING_PAUSE_MS);
+});
+element("form").addEventListener("submit", (event) => {
+  event.preventDefault();
+  search().catch(fail);
+});
+more.addEventListener("click", () => showMore().catch(fail));
+document.addEventListener("keydown", move);
+
+field.value = new URLSearchParams(location.search).get("q") ?? "";
+field.focus();
+if (field.value) state.textContent = say("Searching…", "正在搜索…");
+search().catch(fail);
