@@ -251,6 +251,20 @@ fn half_a_fix_that_fails_far_from_the_find_is_hunted_within_the_tolerated_faults
     assert_eq!(retested(&orders(DROP, "faults = 'lost'"), forgets_in_a_crash).answer, Answer::Gone);
 }
 
+#[test]
+fn a_wider_window_gets_a_slower_link() {
+    let script = "kind owner { memory ended = false  on start { start timer grant in 5ms  start timer ends in 300ms }
+            on timer grant { send lease() to holder }  on timer ends { ended = true } }
+        kind holder { memory holds = false  on lease() { holds = true  start timer done in 9ms }  on timer done { holds = false } }
+        invariant in_time { if owner.ended == true and holder.holds == true { fail \"holds on\" at holder } }";
+    let slow = "timeline = [{ at = '1ms', link = { from = 'o1', to = 'h1', latency = '400ms' } }]";
+    let result =
+        |tolerates| retested(&scripted(script, &format!("tolerates = {tolerates}\n{slow}")), &[("300ms", "700ms")]);
+    let slower = result("{ faults = 'slow' }");
+    assert!(slower.answer == Answer::StillFails && slower.hunted_runs == 0, "{slower:?}");
+    assert_eq!(result("{ faults = 'slow', delay = '500ms' }").answer, Answer::Gone);
+}
+
 /// The first node counts each of the others once. The bug: it counts a duplicate, too.
 const ROLL_CALL: &str = "memory heard = 0  memory last = none  memory all = {}
     on start { if me != nodes[0] { send here() to nodes[0] } }
@@ -318,6 +332,17 @@ fn a_sabotage_gets_other_words_than_a_fix() {
     let idle = Vec::from_iter(result.idle_code.iter().map(|code| (&*code.handler, code.line)));
     assert!(idle.contains(&("sender: on confirm", Some(6))), "{idle:?}");
     assert!(result.localise().en.contains("no longer runs: all of `sender: on confirm` in line 6"));
+}
+
+#[test]
+fn a_sabotage_that_runs_every_line_is_told_by_a_condition() {
+    let find =
+        edited(&orders(DROP, "faults = 'lost'"), &[("paid += 1", "paid += 1\nif paid == 0 or true { print paid }\n")]);
+    let idle = retested(&find, &[("paid += 1", "paid += 0")]).idle_code;
+    assert!(
+        idle.iter().any(|it| it.statement.as_deref() == Some("paid == 0") && it.outcome == Some(false)),
+        "{idle:?}"
+    );
 }
 
 #[test]

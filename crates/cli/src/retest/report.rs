@@ -40,7 +40,7 @@ impl Outcome {
         let other = if let Answer::OtherFailure(other) = &retest.answer { Some(&other.en) } else { None };
         let difference =
             retest.difference.as_ref().map(|it| json!({ "step": it.step, "event": it.event, "text": it.text.en }));
-        let idle = |it: &IdleCode| json!({ "handler": it.handler, "line": it.line, "statement": it.statement });
+        let idle = |it: &IdleCode| json!({ "handler": it.handler, "line": it.line, "statement": it.statement, "outcome": it.outcome });
         let check = |it: &ChangedCheck| json!({ "name": it.name, "removed": it.is_removed });
         let not_green = match &retest.answer {
             Answer::NotGreen(reasons) => reasons.iter().map(NotGreen::name).collect(),

@@ -11,6 +11,9 @@ use netsplit_sim::Span;
 use netsplit_study::internal::{FlawKind, work_of_start};
 use netsplit_study::sweep::Shrinking;
 
+/// A hunter looks at the run after each event. That is no part of its work, and takes about as long as this many plain events.
+const WATCHED_EVENT: u64 = 8;
+
 /// What a hunt has found and covered.
 #[derive(Clone)]
 pub(super) struct Hunted {
@@ -76,7 +79,7 @@ fn hunt(
         }
         let catch = hunter.turn().map_err(RetestError::Changed)?;
         // A turn that plays nothing must count too, or the hunt might never end.
-        spent = (hunter.work() + start * hunter.done.runs).max(spent + 1);
+        spent = (hunter.work() + WATCHED_EVENT * hunter.done.events + start * hunter.done.runs).max(spent + 1);
         if let Purpose::Failure { shrinks } = purpose
             && let Some(catch) = catch
             && let Some(flaw) = &catch.flaw

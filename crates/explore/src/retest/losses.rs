@@ -3,11 +3,13 @@
 //!
 //! An edit moves lines. So a line is known by its handler and its text, and a handler by its name without the parameters.
 
+use crate::hunt::Covered;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::internal::sometimes;
-use netsplit_scenario::script::{self, Design};
+use netsplit_scenario::script::{self, Design, SourceLine};
+use netsplit_sim::Trace;
 use netsplit_text::{Bilingual, Localise, told};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 /// Code that ran before the edit, and in no run after it.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -16,14 +18,22 @@ pub struct IdleCode {
     pub handler: String,
     /// Its line in the changed script, from 1. Nothing if the handler was removed.
     pub line: Option<u32>,
-    /// The statement. Nothing if the whole handler is idle.
+    /// The statement or the condition. Nothing if the whole handler is idle.
     pub statement: Option<String>,
+    /// The outcome that a condition no longer has.
+    pub outcome: Option<bool>,
 }
 
 impl Localise for IdleCode {
     fn localise(&self) -> Bilingual {
         let handler = &self.handler;
         match (self.line, &self.statement) {
+            (Some(line), Some(condition)) if self.outcome == Some(true) => {
+                told!("the case that `{condition}` is true, in line {line}", "第 {line} 行 `{condition}` 为真的情况")
+            }
+            (Some(line), Some(condition)) if self.outcome == Some(false) => {
+                told!("the case that `{condition}` is false, in line {line}", "第 {line} 行 `{condition}` 为假的情况")
+            }
             (Some(line), Some(statement)) => told!("`{statement}` in line {line}", "第 {line} 行的 `{statement}`"),
             (Some(line), None) => told!("all of `{handler}` in line {line}", "第 {line} 行的整个 `{handler}`"),
             (None, _) => told!("`{handler}`, which was removed", "已删除的 `{handler}`"),
@@ -53,52 +63,72 @@ impl Localise for ChangedCheck {
     }
 }
 
-/// The code that ran before and no longer does, handlers first. Each scenario comes with its lines that ran.
-pub(super) fn idle_code(before: (&Scenario, &BTreeSet<u16>), after: (&Scenario, &BTreeSet<u16>)) -> Vec<IdleCode> {
+/// The code that ran before and no longer does: handlers, then statements, then the outcomes of conditions.
+pub(super) fn idle_code(before: (&Scenario, &Covered), after: (&Scenario, &Covered)) -> Vec<IdleCode> {
     let (Some(old), Some(new)) = (script::design(before.0), script::design(after.0)) else { return Vec::new() };
     let new = handlers(&new, after.1);
-    let mut idle = Vec::new();
+    let mut idle: Vec<IdleCode> = Vec::new();
     for (handler, old_lines) in handlers(&old, before.1) {
         if !old_lines.iter().any(|line| line.has_run) {
             continue;
         }
         let new_lines = new.get(handler).map_or(&[][..], Vec::as_slice);
-        let named = |line, statement| IdleCode { handler: handler.to_owned(), line, statement };
+        let whole = IdleCode { handler: handler.to_owned(), line: None, statement: None, outcome: None };
         if !new_lines.iter().any(|line| line.has_run) {
-            idle.push(named(new_lines.first().map(|line| line.row), None));
+            idle.push(IdleCode { line: new_lines.first().map(|line| line.row), ..whole });
             continue;
         }
-        for line in idle_lines(&old_lines, new_lines) {
-            idle.push(named(Some(line.row), Some(line.text.to_owned())));
+        for Line { row, text, outcome, .. } in idle_lines(&old_lines, new_lines) {
+            // Statements come first, and say more than their conditions.
+            if !idle.iter().any(|known| known.line == Some(*row)) {
+                idle.push(IdleCode {
+                    line: Some(*row),
+                    statement: Some(text.clone()),
+                    outcome: *outcome,
+                    ..whole.clone()
+                });
+            }
         }
     }
-    idle.sort_by_key(|code| (code.statement.is_some(), code.line));
-    idle.dedup_by(|later, earlier| later.line.is_some() && later.line == earlier.line);
+    idle.sort_by_key(|code| (code.statement.is_some(), code.outcome.is_some(), code.line));
     idle
 }
 
-/// A statement of a handler.
-struct Line<'a> {
+/// A statement of a handler, or one outcome of a condition.
+struct Line {
     row: u32,
-    text: &'a str,
+    text: String,
+    outcome: Option<bool>,
     has_run: bool,
 }
 
-fn handlers<'a>(design: &'a Design, ran: &BTreeSet<u16>) -> BTreeMap<&'a str, Vec<Line<'a>>> {
+fn handlers<'a>(design: &'a Design, covered: &Covered) -> BTreeMap<&'a str, Vec<Line>> {
     let mut handlers: BTreeMap<&str, Vec<Line>> = BTreeMap::new();
+    let mut handler_of_row = BTreeMap::new();
     for (number, line) in (0..).zip(&design.program.lines) {
         let name = line.block.split('(').next().unwrap_or_default().trim();
-        let text = line.text.split("//").next().unwrap_or_default().trim();
-        handlers.entry(name).or_default().push(Line { row: line.row + 1, text, has_run: ran.contains(&number) });
+        let text = line.text.split("//").next().unwrap_or_default().trim().to_owned();
+        let has_run = covered.lines.contains(&number);
+        handlers.entry(name).or_default().push(Line { row: line.row + 1, text, outcome: None, has_run });
+        handler_of_row.insert(line.row + 1, name);
+    }
+    for number in 0..Trace::BRANCH {
+        let Some(SourceLine { row, text, outcome, .. }) = design.line(Trace::BRANCH | number) else { break };
+        if let Some((_, name)) = handler_of_row.range(..=row).next_back() {
+            let has_run = covered.branches.contains(&number);
+            handlers.entry(name).or_default().push(Line { row, text, outcome, has_run });
+        }
     }
     handlers
 }
 
 /// The lines of a handler that no longer run. A text such as `return` may stand there several times, and it is lost only if fewer of
 /// them run. So a new line that no run has needed is not named.
-fn idle_lines<'a>(old: &[Line], new: &'a [Line<'a>]) -> Vec<&'a Line<'a>> {
-    let running = |lines: &[Line], text: &str| lines.iter().filter(|line| line.has_run && line.text == text).count();
-    new.iter().filter(|line| !line.has_run && running(new, line.text) < running(old, line.text)).collect()
+fn idle_lines<'a>(old: &[Line], new: &'a [Line]) -> Vec<&'a Line> {
+    let running = |lines: &[Line], like: &Line| {
+        lines.iter().filter(|line| line.has_run && line.text == like.text && line.outcome == like.outcome).count()
+    };
+    new.iter().filter(|line| !line.has_run && running(new, line) < running(old, line)).collect()
 }
 
 /// The checks that the edit has removed or changed.

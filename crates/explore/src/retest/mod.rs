@@ -28,16 +28,15 @@ use netsplit_scenario::{Scenario, names, script};
 use netsplit_sim::Intervention;
 use netsplit_study::internal::FlawKind;
 use setups::Setup;
-use std::collections::BTreeSet;
 
 /// The units of work that a retest gets, unless somebody asks for another number.
 pub const USUAL_WORK: u32 = 100;
 /// The [work](netsplit_study::sweep::work) of the fresh hunt for each unit.
-const WORK_PER_UNIT: u64 = 50_000;
+const WORK_PER_UNIT: u64 = 65_000;
 /// If there is a second setup, it gets this fraction of that on top. Its runs have fewer nodes, and so fewer orders of events.
-const SECOND_SETUP: u64 = 2;
+const SECOND_SETUP: u64 = 3;
 /// The old code gets this fraction, to show its lines. With more, it would reach rare ones that the changed code misses by chance.
-const OLD_CODE: u64 = 12;
+const OLD_CODE: u64 = 16;
 /// "Gone" needs this number of runs near the find, and this number in the fresh hunt.
 const LEAST_NEAR_RUNS: u64 = 20;
 const LEAST_HUNTED_RUNS: u64 = 50;
@@ -73,12 +72,12 @@ impl Retester {
         }
         let setups = setups::setups(changed, given);
         let covered = self.hunt(find, &setups, &mut near, progress)?;
-        let Near { mut result, can_vary, lines: (mut ran_before, mut ran_after), .. } = near;
+        let Near { mut result, can_vary, covered: (mut ran_before, mut ran_after), .. } = near;
         if result.answer.fails() {
             return Ok(result);
         }
-        ran_before.extend(self.lines_of_old_code(find, &setups[0], progress)?);
-        ran_after.extend(&covered.lines);
+        ran_before.add(&self.covered_by_old_code(find, &setups[0], progress)?);
+        ran_after.add(&covered);
         result.idle_code = losses::idle_code((find, &ran_before), (changed, &ran_after));
         result.changed_checks = losses::changed_checks(find, changed);
 
@@ -135,17 +134,17 @@ impl Retester {
     }
 
     /// The lines that the find's own script runs in a setup. The find itself has only the few that its failure needs.
-    fn lines_of_old_code(
+    fn covered_by_old_code(
         &mut self,
         find: &Scenario,
         setup: &Setup,
         progress: &mut dyn FnMut(Stage) -> bool,
-    ) -> Result<BTreeSet<u16>, RetestError> {
-        let Some(scenario) = with_old_code(find, &setup.scenario) else { return Ok(BTreeSet::new()) };
+    ) -> Result<Covered, RetestError> {
+        let Some(scenario) = with_old_code(find, &setup.scenario) else { return Ok(Covered::default()) };
         let old = Setup { scenario, level: setup.level };
         let work = self.work() / OLD_CODE;
         let hunted = self.hunts.hunt(&old, work, Purpose::Coverage, &mut |_| progress(Stage::Hunting(100)))?;
-        Ok(hunted.covered.lines)
+        Ok(hunted.covered)
     }
 
     /// The units of work that would give enough runs. Nothing if there were enough.

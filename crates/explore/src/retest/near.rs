@@ -7,6 +7,7 @@
 use super::answer::{Answer, Retest, RetestError};
 use super::search::{self, Search};
 use super::{difference, mismatch, outcome};
+use crate::hunt::Covered;
 use crate::unreached::Reached;
 use netsplit_scenario::internal::NO_MISTAKES;
 use netsplit_scenario::{Expectation, Scenario, Session, open_to_judge, program};
@@ -17,7 +18,6 @@ use netsplit_study::internal::first_flaw_kind;
 use netsplit_study::internal::steps::{Steps, with_listed_requests};
 use netsplit_study::sweep::Judge;
 use netsplit_text::{Bilingual, Localise, told};
-use std::collections::BTreeSet;
 
 /// What the runs near a find have shown.
 pub(super) struct Near {
@@ -28,7 +28,7 @@ pub(super) struct Near {
     /// Whether the find has runs near it. An expectation is about the run as it is written.
     pub can_vary: bool,
     /// The lines that the find has run, and those that the changed code has.
-    pub lines: (BTreeSet<u16>, BTreeSet<u16>),
+    pub covered: (Covered, Covered),
 }
 
 /// Follows a find with changed code, for some units of work. `progress` gets the number of runs so far, and says whether to go on.
@@ -54,7 +54,7 @@ pub(super) fn retest(
     let outcome = search.finish()?;
     let ran_before = Reached::default();
     ran_before.add(old.trace());
-    let lines = (ran_before.covered().lines, outcome.reached.covered().lines);
+    let covered = (ran_before.covered(), outcome.reached.covered());
     let mut result = Retest {
         failure: flaw.localise(),
         answer: Answer::CannotFollow,
@@ -84,7 +84,7 @@ pub(super) fn retest(
         }
         result.run = followed.scenario;
     }
-    Ok(Near { result, flaw, can_vary, lines })
+    Ok(Near { result, flaw, can_vary, covered })
 }
 
 /// Makes a run that fails the answer. `flaw` is that of the find.

@@ -1,7 +1,8 @@
 //! Draws steps near those of a find.
 
 use netsplit_scenario::fault_budget::FaultKind;
-use netsplit_sim::{Intervention, Latency, NodeId, Span, Target};
+use netsplit_scenario::tolerance::slowest;
+use netsplit_sim::{Intervention, Latency, Link, NodeId, Span, Target};
 use netsplit_study::internal::steps::{Action, Delivery, ExtraMessages, Step, Steps};
 use netsplit_study::sweep::Draw;
 
@@ -42,6 +43,28 @@ pub(super) fn on_fastest_links(steps: &Steps, delivery: Delivery) -> Steps {
     for step in &mut other.list {
         if let Action::Arrival(_, own @ Delivery::Free) = &mut step.action {
             *own = delivery;
+        }
+    }
+    other
+}
+
+/// The same steps in slow motion: every wait and every slow link takes up to 32 times as long, as far as that is tolerated. That
+/// outlasts a window that the changed code has only made wider.
+pub(super) fn in_slow_motion(steps: &Steps, draw: &mut Draw) -> Steps {
+    let times = 2 << draw.0.below(5);
+    let tolerance = steps.scenario.tolerates().across(steps.scenario.sites().build().farthest());
+    let mut other = steps.clone().with_patience(times);
+    other.scenario.seed = draw.0.below(10_000);
+    for step in &mut other.list {
+        step.gap = step.gap.scale(times, 1);
+        if let Action::Intervention(Intervention::Relink(_, _, link), _) = &mut step.action
+            && link.latency != steps.scenario.link.latency
+            && let Some(latency) = slowest(link)
+        {
+            let slower = Link { latency: Latency::Constant(latency.scale(times, 1)), ..*link };
+            if tolerance.allows_link(&slower) {
+                *link = slower;
+            }
         }
     }
     other

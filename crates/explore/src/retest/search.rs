@@ -26,6 +26,8 @@ const WORK_PER_UNIT: u64 = 15_000;
 const WORK_PER_UNIT_OF_PROGRAM: u64 = 30_000;
 /// Even a long find gets this many runs.
 pub(super) const LEAST_RUNS: u32 = 8;
+/// One in this many runs is in slow motion. Those cost the most.
+const SLOW_MOTION: u32 = 16;
 /// A run may have this many times the events of the find, and [`MORE_EVENTS`].
 const GROWTH: u32 = 20;
 const MORE_EVENTS: u32 = 20_000;
@@ -148,6 +150,8 @@ impl<'a> Search<'a> {
         // A fix may let only some nodes serve. The find must then ask those.
         let is_refused = !self.served.is_subset(&self.outcome.served);
         let may_pin = may_delay_any_message(&steps.scenario);
+        // A program's runs are too dear to stretch, and a level has its own lengths of faults.
+        let may_slow_down = !Capabilities::of(&steps.scenario).needs_runtime && !has_levels(&steps.scenario);
         while !self.is_over() {
             let variant = match nth {
                 0 => steps.clone(),
@@ -156,6 +160,7 @@ impl<'a> Search<'a> {
                 3 => steps.clone().with_ordered_arrivals().with_ordered_timeouts(),
                 4 if may_pin => neighbours::on_fastest_links(steps, Delivery::InOrder),
                 5 if may_pin => neighbours::on_fastest_links(steps, Delivery::Late),
+                _ if may_slow_down && nth % SLOW_MOTION == 0 => neighbours::in_slow_motion(steps, &mut draw),
                 _ if is_refused && draw.one_in(3) => neighbours::with_requests_elsewhere(steps, &self.parts, &mut draw),
                 _ if lag > Span::millis(1) && draw.one_in(6) => neighbours::with_lag(steps, lag, &mut draw),
                 _ if draw.one_in(5) => neighbours::with_failing_extras(steps, &mut draw)
