@@ -4,6 +4,7 @@ use super::changes::{Changed, length, literal, request, span_at, text};
 use super::outline::Outline;
 use super::path;
 use netsplit_protocols::About;
+use netsplit_query::internal::SECOND_NAMES;
 use netsplit_scenario::Tree;
 use netsplit_scenario::file::document::Document;
 use netsplit_scenario::internal::faults::{self, Fault};
@@ -101,7 +102,18 @@ pub(crate) fn set_kind(document: &mut Document, entry: usize, kind: &Kind) -> Ch
     let node =
         old.and_then(|key| document.get(&path!["timeline", entry, key])).filter(|it| matches!(it, Tree::Text(_)));
     let fields = usual(document, kind, node.cloned());
-    for key in old.into_iter().chain(["effects", "power-cut", "timer", "offset", "drift", "write", "lies", "op"]) {
+    // The file may call the fault by the name that it has in searches.
+    let other_names = SECOND_NAMES.map(|(name, _)| name).into_iter().chain(["slow", "liar"]);
+    for key in old.into_iter().chain(other_names).chain([
+        "effects",
+        "power-cut",
+        "timer",
+        "offset",
+        "drift",
+        "write",
+        "lies",
+        "op",
+    ]) {
         document.set(&path!["timeline", entry, key], None)?;
     }
     fields.into_iter().try_for_each(|(key, value)| document.set(&path!["timeline", entry, key], Some(value)))
