@@ -278,10 +278,20 @@ test("the page takes the files of a node, gives the command's hash, and shows th
   assert.deepEqual(errors, []);
 });
 
-test("the page's form takes requests and conditions of the person's own", async () => {
-  const bin = withLibrary(`import { on, show } from "./maelstrom.mjs";
+/** Nodes that tell each other nothing, and answer no request. */
+const MUTE = `import { on, show } from "./maelstrom.mjs";
 on("init", () => show({ max: 0 }));
-on("put", ({ value }) => show({ max: value }));`);
+on("put", ({ value }) => show({ max: value }));`;
+
+test("the story of an eventually blames no request that needs no answer", () => {
+  const own = ["--request", "put(value in 1..1000)", "--eventually", "agree=no pair with a.max != b.max"];
+  const story = netsplit("why", simulated(withLibrary(MUTE), "-w none --node-count 2 --time-limit 1", ...own).link);
+  assert.match(story, /is still false/);
+  assert.doesNotMatch(story, /no answer|not answered/);
+});
+
+test("the page's form takes requests and conditions of the person's own", async () => {
+  const bin = withLibrary(MUTE);
   const { page, errors } = await open("#program", { reducedMotion: "reduce" });
   await page.locator("[data-program-choice]").setInputFiles([bin, join(dirname(bin), "maelstrom.mjs")]);
   const field = (name) => page.locator(`#program [name="${name}"]`);

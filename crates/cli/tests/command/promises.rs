@@ -88,8 +88,8 @@ fn every_search_sends_the_listed_values_and_no_others() {
     let script = r#"
         promise no answers
         memory got = {}
-        on request pay(amount in -1..1, account in ["a, (b)", true, [2, 2]], to: node) {
-            assert amount in [-1, 0, 1] and account in ["a, (b)", true, [2, 2]] and to in nodes
+        on request pay(amount in -1..1, account in ["a, (b)", true, [2, 2]], whom: node) {
+            assert amount in [-1, 0, 1] and account in ["a, (b)", true, [2, 2]] and whom in nodes
             got += {amount}
         }
         on request put(name in ["x", "y"], data in 7..8) { assert name in ["x", "y"] and data in [7, 8] }

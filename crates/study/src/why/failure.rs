@@ -264,7 +264,9 @@ impl Failure {
         let has_client = |event: &EventId| {
             session.trace().event(*event).is_some_and(|row| super::text::part(session, row.node) == program::CLIENT)
         };
-        if self.events().iter().any(has_client) {
+        // A condition of the user's is about what nodes show, even if a client's event made it due.
+        let mut fields = program::internal::invariant_fields(recording, self.name);
+        if fields.is_empty() && self.events().iter().any(has_client) {
             self.note_requests(session);
         }
         let mut findings = summary.report.findings.into_iter();
@@ -296,7 +298,6 @@ impl Failure {
         if let Some((_, index)) = program::internal::blamed_index(recording).filter(|it| it.0.invariant == self.name) {
             self.places.push(vec![key(program::internal::LOG), key(&index.to_string())]);
         }
-        let mut fields = program::internal::invariant_fields(recording, self.name);
         fields.extend(program::internal::checked_fields(self.name));
         for place in fields.into_iter().map(|field| vec![key(field)]) {
             if !self.places.contains(&place) {
