@@ -129,7 +129,7 @@ impl Summary {
         if !self.finds.is_empty() || self.condition.is_some() {
             return Vec::new();
         }
-        why_not_green(self.scenario.as_ref(), &self.covered, self.runs)
+        why_not_green(&self.covered, self.runs)
     }
 
     /// If no broken promise was found: the known bugs that are switched on, each with a scenario of the gallery that shows it.

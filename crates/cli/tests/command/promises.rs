@@ -84,6 +84,18 @@ fn a_hunt_repeats_a_value_only_if_the_script_asks_for_that_and_says_so() {
 }
 
 #[test]
+fn a_fix_that_no_longer_lists_the_values_is_not_gone() {
+    let till = |parameter: &str, step: &str| {
+        format!("kind till {{ disk paid = {{}}\non request pay({parameter}) {{ {step}; paid += {{token}}; reply }} }}")
+    };
+    let (broken, found) = (till("token in 1..3", "assert token not in paid"), file("till-found.toml", b""));
+    assert_eq!(code(&hunt(&file("till.script", broken.as_bytes()), &["--first", "--save", &found])), 1);
+    let changed = file("till-changed.script", till("token", "assert true").as_bytes());
+    let output = run(&["retest", &found, "--program", &changed, "--work", "10"]);
+    assert!(code(&output) == 1 && out(&output).contains("checks less than before"), "{}", out(&output));
+}
+
+#[test]
 fn every_search_sends_the_listed_values_and_no_others() {
     let script = r#"
         promise no answers

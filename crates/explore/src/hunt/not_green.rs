@@ -1,7 +1,6 @@
 //! Decides whether a hunt without a find is good news. The command, `--merge`, the page and retests all ask here.
 
 use super::Covered;
-use netsplit_scenario::Scenario;
 use netsplit_text::{Bilingual, Localise, grouped, told};
 
 /// Any long hunt has a few runs that reach a limit. One run in this many may.
@@ -34,8 +33,8 @@ pub enum NotGreen {
 }
 
 /// Returns the reasons why a hunt without a find is not green, and none if it is.
-/// `covered` and `runs` are the sums over all its threads and parts. `_searched` is `None` if merged parts do not name their scenario.
-pub fn why_not_green(_searched: Option<&Scenario>, covered: &Covered, runs: u64) -> Vec<NotGreen> {
+/// `covered` and `runs` are the sums over all its threads and parts.
+pub fn why_not_green(covered: &Covered, runs: u64) -> Vec<NotGreen> {
     let mut reasons = Vec::new();
     if runs == 0 {
         reasons.push(NotGreen::NoRuns);

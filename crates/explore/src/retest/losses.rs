@@ -4,6 +4,7 @@
 //! An edit moves lines. So a line is known by its handler and its text, and a handler by its name without the parameters.
 
 use crate::hunt::Covered;
+use netsplit_protocols::script::internal::parameter_values;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::internal::sometimes;
 use netsplit_scenario::script::{self, Design, SourceLine};
@@ -44,12 +45,12 @@ impl Localise for IdleCode {
 /// A check that the find's script has, and the changed script has not, or not with the same text.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ChangedCheck {
-    /// The name of the invariant, the `eventually` or the `sometimes`.
+    /// The name of the invariant, the `eventually` or the `sometimes`, or a parameter with listed values.
     pub name: String,
     /// Whether it is missing. Otherwise it was edited.
     pub is_removed: bool,
-    /// Whether it is a `sometimes`.
-    pub is_sometimes: bool,
+    /// Whether it says how far a search must look: it is a `sometimes`, or lists values.
+    pub guides_search: bool,
 }
 
 impl Localise for ChangedCheck {
@@ -135,18 +136,18 @@ fn idle_lines<'a>(old: &[Line], new: &'a [Line]) -> Vec<&'a Line> {
 pub(super) fn changed_checks(find: &Scenario, changed: &Scenario) -> Vec<ChangedCheck> {
     let after = checks(changed);
     let mut all = Vec::new();
-    for ((name, is_sometimes), text) in checks(find) {
-        let new_text = after.get(&(name.clone(), is_sometimes));
+    for ((name, guides_search), text) in checks(find) {
+        let new_text = after.get(&(name.clone(), guides_search));
         // A check that was only renamed is still there.
         let is_kept = new_text == Some(&text) || new_text.is_none() && after.values().any(|other| *other == text);
         if !is_kept {
-            all.push(ChangedCheck { name, is_removed: new_text.is_none(), is_sometimes });
+            all.push(ChangedCheck { name, is_removed: new_text.is_none(), guides_search });
         }
     }
     all
 }
 
-/// The text of each check of a script, without white space and comments, by its name and whether it is a `sometimes`.
+/// The text of each check of a script, without white space and comments, by its name and whether it guides searches.
 fn checks(scenario: &Scenario) -> BTreeMap<(String, bool), String> {
     let mut checks = BTreeMap::new();
     let Some(design) = script::design(scenario) else { return checks };
@@ -159,6 +160,10 @@ fn checks(scenario: &Scenario) -> BTreeMap<(String, bool), String> {
     }
     for sometimes in sometimes::declared(scenario) {
         checks.insert((sometimes.name, true), squeezed(&sometimes.condition));
+    }
+    // Without its listed values, the fresh hunt would repeat none, and miss half a fix of a find that repeats one.
+    for listed in parameter_values(&design) {
+        checks.insert((format!("{}({} in …)", listed.request, listed.name), true), format!("{listed:?}"));
     }
     checks
 }

@@ -81,7 +81,7 @@ impl Retester {
         result.idle_code = losses::idle_code((find, &ran_before), (changed, &ran_after));
         result.changed_checks = losses::changed_checks(find, changed);
 
-        let reasons = why_not_green(Some(&setups[0].scenario), &covered, result.hunted_runs);
+        let reasons = why_not_green(&covered, result.hunted_runs);
         if let Some(needed) = self.needed_work(&result, can_vary) {
             result.answer = Answer::TooFewRuns { needed };
         } else if !reasons.is_empty() {
@@ -172,10 +172,10 @@ fn never_worked(find: &Scenario, flaw: &FlawKind, (other, run): &(FlawKind, Scen
     !outcome::is_same(other, flaw) && near::failing_run(&calm).is_ok_and(|(_, old)| outcome::is_same(&old, other))
 }
 
-/// A `sometimes` is there to catch code that does nothing, so it must stay. Other checks change with their code. That is suspect only if
+/// A `sometimes` and listed values keep a hunt from passing too easily, so they must stay. Other checks change with their code. That is suspect only if
 /// some code has stopped running, too.
 fn has_weaker_checks(result: &Retest) -> bool {
-    let is_suspect = |check: &ChangedCheck| match (check.is_sometimes, check.is_removed) {
+    let is_suspect = |check: &ChangedCheck| match (check.guides_search, check.is_removed) {
         (true, true) => true,
         (true, false) | (false, true) => !result.idle_code.is_empty(),
         (false, false) => false,

@@ -126,10 +126,10 @@ fn a_hunt_is_not_green_if_most_runs_have_no_verdict() {
     let reasons = |without_verdict, at_limit| {
         let mut covered = Covered::default();
         (covered.without_verdict, covered.at_limit) = (without_verdict, at_limit);
-        why_not_green(None, &covered, 100)
+        why_not_green(&covered, 100)
     };
     assert_eq!(reasons(50, 1), []);
     assert_eq!(reasons(51, 0), [NotGreen::MostlyWithoutVerdict { count: 51, runs: 100 }]);
     assert_eq!(reasons(2, 2), [NotGreen::OftenAtLimit { count: 2, runs: 100 }]);
-    assert_eq!(why_not_green(None, &Covered::default(), 0), [NotGreen::NoRuns]);
+    assert_eq!(why_not_green(&Covered::default(), 0), [NotGreen::NoRuns]);
 }

@@ -174,7 +174,7 @@ impl HuntState {
             self.without_verdict = runs_without_verdict(&covered).to_vec();
             if self.condition.is_none() {
                 let ([runs, ..], _) = self.done();
-                self.not_green = why_not_green(Some(scenario), &covered, runs);
+                self.not_green = why_not_green(&covered, runs);
             }
             self.points = covered.points;
         }
