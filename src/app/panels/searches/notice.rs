@@ -55,7 +55,10 @@ fn hunt_status(hunt: &HuntState) -> Bilingual {
         Some(reason) => word::hunt_failed(reason),
         None if !hunt.finds.is_empty() => FOUND.localise(),
         None if hunt.is_running() => SEARCHING.localise(),
-        None => NOTHING_FOUND.localise(),
+        None => match hunt.not_green.first() {
+            Some(reason) => word::hunt_not_green(reason.localise()),
+            None => NOTHING_FOUND.localise(),
+        },
     }
 }
 
