@@ -62,7 +62,7 @@ fn conditions_are_understood_so() {
         ("! n3.durable.\"new field\" == 1.5s", "not n3.durable.\"new field\" == 1500ms"),
         ("no pair with a.term == b.term", "no pair (a.term == b.term)"),
         ("count(pairs.a.votedFor == b.name) > 1", "count(pair (a.durable.votedFor == b.name)) > 1"),
-        ("n1.term > 0.5 and n1.term + -1.25 < 3", "n1.durable.term > 0.5 and n1.durable.term + -1.25 < 3"),
+        ("n1.term > 0.5 and n1.term + -1.25 < 3", "n1.term > 0.5 and n1.term + -1.25 < 3"),
         ("event kill or event deed lost", "event deed crash or event deed drop"),
         ("event", "event"),
         ("event deliver Vote at n1 from n3", "event deliver \"Vote\" at n1 from n3"),
