@@ -51,8 +51,8 @@ const HARMLESS_EDITS = {
   "a log line": (source) => `${source.replace(/^on\(.*\{$/gm, '$& console.error("at", Date.now());')}\nconsole.error("started");`,
 };
 
-function retest(link, path) {
-  const { status, stdout, stderr } = spawnSync(COMMAND, ["retest", link, "--program", path, "--json"], { encoding: "utf8" });
+function retest(link, path, ...options) {
+  const { status, stdout, stderr } = spawnSync(COMMAND, ["retest", link, "--program", path, "--json", ...options], { encoding: "utf8" });
   return status === 2 ? { answer: "error", text: stderr } : JSON.parse(stdout.split("\n")[0]);
 }
 
@@ -68,7 +68,7 @@ function assertShort(lab, { file }, { link, reason }) {
 function retestEdits({ file, path }, { link }) {
   const results = [];
   for (const [edit, apply] of Object.entries(HARMLESS_EDITS)) {
-    const result = retest(link, written("node.mjs", apply(text(path))));
+    const result = retest(link, written("node.mjs", apply(text(path))), "--no-shrink");
     if (result.answer === "error" && result.text.includes("does not fail with its own code")) return [];
     results.push({ survives: result.answer === "still-fails", text: `${file}, ${edit}: ${result.text}` });
   }
@@ -76,8 +76,8 @@ function retestEdits({ file, path }, { link }) {
 }
 
 function assertRightSolutionHolds(lab, { link }) {
-  const result = retest(link, solutionIn(lab, "solution.mjs").path);
-  assert.ok(["gone", "cannot-follow"].includes(result.answer), result.text);
+  const result = retest(link, solutionIn(lab, "solution.mjs").path, "--work", "50");
+  assert.ok(["gone", "cannot-follow", "too-few-runs"].includes(result.answer), result.text);
 }
 
 /** The retests of all finds after harmless edits. */

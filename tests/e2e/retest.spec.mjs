@@ -47,6 +47,16 @@ function holdReports(page, text) {
   }, text);
 }
 
+/** Gives retests a part of the usual work, as `--work` does. More that the person asks for stays. */
+function giveWork(page, work) {
+  return page.evaluate((work) => {
+    const post = Worker.prototype.postMessage;
+    Worker.prototype.postMessage = function (message) {
+      post.call(this, message.task ? { ...message, task: message.task.replace(/"work":100}$/, `"work":${work}}`) } : message);
+    };
+  }, work);
+}
+
 /** Edits the code, and resolves with the text of the answer. */
 async function edit(page, code, answer) {
   const before = page.url();
@@ -78,9 +88,11 @@ test("a hunt's find opens before it is shrunk, the shorter run waits for a click
 test("each edit is tested against the first failure, and nothing is green before the answer", async () => {
   const { page, errors } = await openGap('[[timeline]]\nat = "90ms"\ncut = ["n1", "n2"]\n[[timeline]]\nat = "150ms"\nheal = true');
   await stands(page, { middle: "story" });
+  await giveWork(page, 10);
   await holdReports(page, "Answered");
   await edit(page, MENDED, "waiting");
   await becomes(() => page.evaluate(() => window.holds), true);
+  assert.match(await page.locator("[data-provisional]").innerText(), /So far it holds/);
 
   // With this timer, the cut hits nothing. The answer for the mended code comes too late to count.
   await edit(page, GAP.replace("100ms", "160ms"), "waiting");
@@ -104,6 +116,27 @@ test("each edit is tested against the first failure, and nothing is green before
   assert.equal(await page.locator(".chip.ok").count(), 0);
   await click(page, "stop-retesting");
   await page.locator('[data-outcome="runs"]').waitFor();
+  assert.deepEqual(errors, []);
+});
+
+test("a pasted script loses the starter's scenario, and a few runs are no ground for gone", async () => {
+  const { page, errors } = await open("#script/echo", { reducedMotion: "reduce" });
+  await giveWork(page, 1);
+  const script = `kind counter { memory count = 0
+    on request add() { count += 2  reply } }
+invariant small { if counter.count == 2 { fail "counts twice" at counter } }`;
+  await setCode(page, script);
+  await stands(page, { nodes: "1" });
+  await becomes(() => page.title(), /Your script/);
+  assert.doesNotMatch(netsplit("show", page.url()), /expect|answered|A client tells/);
+
+  await page.keyboard.press("Escape");
+  await page.getByText("Try to break it").first().click();
+  await page.locator(".hunt-find:not([data-shrinking])").first().click();
+  await stands(page, { middle: "story" });
+  await edit(page, script.replace("count += 2", "count = 1"), "too-few-runs");
+  await click(page, "search-longer");
+  await page.locator('[data-retest="gone"]').waitFor();
   assert.deepEqual(errors, []);
 });
 
