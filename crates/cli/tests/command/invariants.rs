@@ -129,7 +129,7 @@ fn a_hunt_places_own_requests_and_its_find_is_shrunk_told_and_retested() {
         "{story}"
     );
     for (version, answer) in [("chatty", "still fails"), ("fixed", "is gone"), ("renamed", "cannot be followed")] {
-        let said = out(&run(&["retest", &found, "--program", &built(version)]));
+        let said = out(&run(&["retest", &found, "--program", &built(version), "--work", "25"]));
         assert!(said.contains(answer), "{version}: {said}");
     }
 }
