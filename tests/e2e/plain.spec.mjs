@@ -82,8 +82,12 @@ test("plain pages are accessible in both themes, fit a phone, and open their run
   await page.keyboard.press("Escape");
   const manual = page.locator(".top").getByRole("link", { name: "手册" });
   await becomes(() => manual.evaluate((link) => link.href), `${url}read/zh/contents.html`);
-  const { x, width } = await page.locator("#more").boundingBox();
-  assert.ok((await manual.isVisible()) && x + width <= 390);
+});
+
+test("on a phone, the front page's bar has room for the link to the manual", async () => {
+  const { page } = await open("", { viewport: { width: 390, height: 844 }, reducedMotion: "reduce" });
+  await page.locator(".top").getByRole("link", { name: "Manual" }).waitFor();
+  assert.equal(await page.locator(".top").evaluate((bar) => bar.scrollWidth), 390);
 });
 
 test("a page of the manual has its place in the sidebar, coloured code, and links to sources", () => {
