@@ -148,7 +148,7 @@ fn served_any(requests: &[Request]) -> Option<bool> {
 mod tests {
     use super::*;
     use netsplit_sim::{EventId, OpId};
-    use serde_json::json;
+    use serde_json::{Value, json};
 
     fn millis(n: u64) -> Time {
         Time::ZERO + Span::millis(n)
