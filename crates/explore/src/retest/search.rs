@@ -26,8 +26,8 @@ const WORK_PER_UNIT: u64 = 15_000;
 const WORK_PER_UNIT_OF_PROGRAM: u64 = 30_000;
 /// Even a long find gets this many runs.
 pub(super) const LEAST_RUNS: u32 = 8;
-/// One in this many runs is in slow motion. Those cost the most.
-const SLOW_MOTION: u32 = 16;
+/// These runs are in slow motion. Each costs as much as dozens of the others.
+const SLOW_MOTION: [u32; 8] = [16, 32, 48, 64, 96, 128, 256, 512];
 /// A run may have this many times the events of the find, and [`MORE_EVENTS`].
 const GROWTH: u32 = 20;
 const MORE_EVENTS: u32 = 20_000;
@@ -160,7 +160,7 @@ impl<'a> Search<'a> {
                 3 => steps.clone().with_ordered_arrivals().with_ordered_timeouts(),
                 4 if may_pin => neighbours::on_fastest_links(steps, Delivery::InOrder),
                 5 if may_pin => neighbours::on_fastest_links(steps, Delivery::Late),
-                _ if may_slow_down && nth % SLOW_MOTION == 0 => neighbours::in_slow_motion(steps, &mut draw),
+                _ if may_slow_down && SLOW_MOTION.contains(&nth) => neighbours::in_slow_motion(steps, &mut draw),
                 _ if is_refused && draw.one_in(3) => neighbours::with_requests_elsewhere(steps, &self.parts, &mut draw),
                 _ if lag > Span::millis(1) && draw.one_in(6) => neighbours::with_lag(steps, lag, &mut draw),
                 _ if draw.one_in(5) => neighbours::with_failing_extras(steps, &mut draw)
