@@ -305,7 +305,7 @@ test("the page's form takes requests and conditions of the person's own", async 
   await page.locator('[data-action="run-program"]').click();
   await page.locator('[data-action="program-end"]').click();
   await page.locator('[data-program-verdict="bad"]').waitFor();
-  await becomes(() => page.locator(".inspector").innerText(), /agree[^]*sometimes raised was seen/);
+  await becomes(() => page.locator("[data-program-verdict]").locator("..").innerText(), /agree[^]*sometimes raised was seen/);
   assert.deepEqual(errors, []);
 });
 

@@ -80,10 +80,10 @@ test("a dropped program has the command's hash and figures, and stays on this ma
   await page.keyboard.press("3");
   await becomes(() => page.locator(".inspector").innerText(), /c\d: broadcast\s+\d+\s+ok/);
   await page.keyboard.press("1");
-  await becomes(() => page.locator(".inspector").innerText(), /n0\s+node\s+read[^]*learned \d+ from/);
+  await becomes(() => page.locator(".inspector").innerText(), /n0\s+node\s+attempts\s+0\s+values\s+\d/);
   await page.keyboard.press("2");
   await page.locator("[data-event]", { hasText: "learned" }).first().click();
-  await becomes(() => page.locator(".inspector .printed").innerText(), /^learned \d+ from [cn]\d$/);
+  await becomes(() => page.locator(".inspector .printed").innerText(), /^learned \d+ from [cn]\d\nnetsplit:state /);
   assert.deepEqual(requests.filter((url) => !url.startsWith(origin)), []);
   assert.deepEqual(errors, []);
 });

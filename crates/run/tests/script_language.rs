@@ -310,13 +310,17 @@ fn a_sometimes_sees_a_state_of_one_event_and_changes_nothing_in_the_run() {
 }
 
 #[test]
-fn a_sometimes_that_makes_no_sense_is_a_mistake_unless_a_node_is_down() {
+fn a_crash_makes_a_sometimes_neither_true_nor_a_mistake() {
     let crash = "[[timeline]]\nat = '1ms'\ncrash = 's1'";
     let shop = "kind shop { disk orders = [] }\nkind client { }";
-    let down = played(&format!("{shop}\nsometimes sold {{ shop.orders + [1] == [1, 1] }}"), "", crash);
-    assert_eq!((seen(&*down), violated(&*down)), (vec![], vec![]));
+    for (condition, is_seen) in
+        [("shop.orders + [1] == [1, 1]", false), ("shop.orders != []", false), ("not shop.up", true)]
+    {
+        let down = played(&format!("{shop}\nsometimes sold {{ {condition} }}"), "", crash);
+        assert_eq!((!seen(&*down).is_empty(), violated(&*down)), (is_seen, vec![]), "{condition}");
+    }
     for condition in ["shop.orders > 1 + none", "len(shop.orders)", "shop.ordres == none"] {
-        let session = played(&format!("{shop}\nsometimes sold {{ {condition} }}"), "", crash);
+        let session = played(&format!("{shop}\nsometimes sold {{ {condition} }}"), "", "");
         assert_eq!((seen(&*session), violated(&*session)), (vec![], vec!["no-mistakes"]), "{condition}");
     }
 }

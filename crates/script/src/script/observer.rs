@@ -14,7 +14,7 @@ use crate::{Answer, Design, Mistake, Request, Script, Value, Wrong};
 use netsplit_sim::ordered::Map;
 use netsplit_sim::{EventId, Evidence, NodeId, Operation, Scene, Span, Violation, told};
 use netsplit_text::internal::SharedSort;
-use std::cell::{OnceCell, RefCell};
+use std::cell::{Cell, OnceCell, RefCell};
 
 /// An invariant's view of all nodes.
 pub(super) struct Observer<'a, 's> {
@@ -28,6 +28,8 @@ pub(super) struct Observer<'a, 's> {
     running: OnceCell<Value>,
     /// The variables that it has read of which a crash lost a write: node, crash and name.
     losses: RefCell<Vec<(NodeId, EventId, &'static str)>>,
+    /// Whether it has asked for a variable of a node that is down.
+    has_read_crashed: Cell<bool>,
     failed: Option<(Value, Vec<NodeId>, Vec<Read>)>,
 }
 
@@ -50,6 +52,7 @@ impl<'a, 's> Observer<'a, 's> {
             inputs: RefCell::default(),
             running: OnceCell::new(),
             losses: RefCell::default(),
+            has_read_crashed: Cell::new(false),
             failed: None,
         }
     }
@@ -106,7 +109,8 @@ impl<'a, 's> Observer<'a, 's> {
         let is_true = machine.test(&sometimes.condition, sometimes.places);
         *cost += machine.cost();
         cost.steps += self.running.get().map_or(0, |_| self.scene.world.size() as u64);
-        Ok((is_true?, self.inputs.take()))
+        // Otherwise any crash would make `shop.orders != []` true.
+        Ok((is_true? && !self.has_read_crashed.get(), self.inputs.take()))
     }
 
     fn operation(&self, operation: &Operation<Script>, answered: bool) -> Value {
@@ -217,7 +221,10 @@ impl Host for Observer<'_, '_> {
         let view = self.scene.world.has(node).then(|| self.scene.world.view(node)).flatten();
         match (view, name) {
             (view, "up") => Ok(Value::Bool(view.is_some())),
-            (None, _) => Ok(Value::None),
+            (None, _) => {
+                self.has_read_crashed.set(true);
+                Ok(Value::None)
+            }
             (Some(view), _) => match name.strip_prefix(DURABLE) {
                 Some(name) => {
                     let mut inputs = self.inputs.borrow_mut();
