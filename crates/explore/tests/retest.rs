@@ -18,6 +18,8 @@ const ORDERS: &str = "kind sender {
     invariant once { if default(receiver.paid, 0) > 1 { fail \"has paid twice\" at receiver } }";
 const FIX: (&str, &str) = ("paid += 1", "paid = 1");
 const PAY: &str = "{ at = '1ms', invoke = 's1', op.pay = {} }";
+/// Otherwise a fresh hunt asks twice, and the receiver pays twice.
+const ONE_PAYMENT: &str = "requests = { pay = '3600s' }";
 const DROP: &str = "{ at = '12ms', drop = { from = 'r1', to = 's1', nth = 0 } }";
 const DELAY: &str = "{ at = '12ms', delay = { from = 'r1', to = 's1', nth = 0, by = '85ms' } }";
 
@@ -88,7 +90,8 @@ fn a_fault_hits_the_same_message_after_an_edit() {
 
 #[test]
 fn a_longer_timeout_is_a_fix_only_if_no_tolerated_fault_outlasts_it() {
-    let answer = |tolerates| retested(&orders(DELAY, tolerates), &[("100ms", "300ms")]).answer;
+    let answer =
+        |tolerates| retested(&orders(DELAY, &format!("{tolerates}, {ONE_PAYMENT}")), &[("100ms", "300ms")]).answer;
     assert_eq!(answer("faults = 'late', delay = '100ms'"), Answer::Gone);
     assert_eq!(answer("faults = 'late', delay = '400ms'"), Answer::StillFails);
     assert_eq!(answer("faults = 'late,early', delay = '100ms'"), Answer::StillFails);
@@ -105,7 +108,7 @@ fn a_fix_is_told_with_the_step_at_which_it_acts() {
         ),
         (("start timer again in 100ms  reply", "reply"), 5, "s1 no longer sends `order` at a timeout"),
     ] {
-        let result = retested(&orders(DROP, ""), &[edit]);
+        let result = retested(&orders(DROP, &format!("faults = 'lost', {ONE_PAYMENT}")), &[edit]);
         let difference = result.difference.unwrap();
         assert_eq!((result.answer, difference.step.0, &*difference.text.en), (Answer::Gone, step, text));
         assert!(result.near_runs >= 50 && result.hunted_runs >= 50);
@@ -266,24 +269,26 @@ fn a_wider_window_gets_a_slower_link() {
 }
 
 /// The first node counts each of the others once. The bug: it counts a duplicate, too.
-const ROLL_CALL: &str = "memory heard = 0  memory last = none  memory all = {}
-    on start { if me != nodes[0] { send here() to nodes[0] } }
+const ROLL_CALL: &str = "memory heard = 0  memory all = {}
+    on start { if me != nodes[0] { start timer call in 50ms } }
+    on timer call { send here() to nodes[0] }
     on here() from who { heard += 1 }
     invariant counted_once { if nodes[0].heard >= len(nodes) { fail \"counts too many\" at nodes[0] } }";
 
 fn roll_call(script: &str) -> Scenario {
-    let twice = "timeline = [{ at = '1ms', duplicate = { from = 'n2', to = 'n1', nth = 0 } }]";
+    let twice = "timeline = [{ at = '51ms', duplicate = { from = 'n2', to = 'n1', nth = 0 } }]";
     scripted(script, &format!("until = '1s'\nnodes.node = 2\ntolerates.faults = 'twice'\n{twice}"))
 }
 
 #[test]
 fn the_hunt_gets_back_the_nodes_that_the_find_has_lost_unless_a_scenario_names_them() {
     let find = roll_call(ROLL_CALL);
-    let knows_only_the_last: Edit = &[("{ heard += 1 }", "{ if who != last { heard += 1 }  last = who }")];
-    let result = retested(&find, knows_only_the_last);
+    let knows_only_the_second: Edit =
+        &[("{ heard += 1 }", "{ if who != nodes[1] or who not in all { heard += 1 }  all += {who} }")];
+    let result = retested(&find, knows_only_the_second);
     assert!(result.answer == Answer::StillFails && result.more_nodes == Some(5) && fails(&result.run), "{result:?}");
 
-    let changed = edited(&find, knows_only_the_last);
+    let changed = edited(&find, knows_only_the_second);
     let with_two = Retester::new(WORK, false).retest(&find, &changed, Some(&changed), &mut |_| true);
     assert_eq!(with_two.unwrap().answer, Answer::Gone);
 }

@@ -160,7 +160,7 @@ fn a_saved_program_can_be_retested_after_it_was_changed_in_place() {
 fn a_built_in_protocol_takes_the_bugs_of_a_scenario() {
     let here = Folder::new("built-in");
     here.expect("retest raft/vote-not-durable --program raft/vote-not-durable", 1, "It still fails");
-    here.expect("retest raft/vote-not-durable --program raft/calm", 0, "the bug vote-not-durable is off");
+    here.expect("retest raft/vote-not-durable --program raft/calm --work 20", 0, "the bug vote-not-durable is off");
     here.expect("retest raft/vote-not-durable --program ping/hello", 2, "a scenario of raft");
 }
 
