@@ -4,8 +4,8 @@
 //! An edit moves lines. So a line is known by its handler and its text, and a handler by its name without the parameters.
 
 use crate::hunt::Covered;
-use netsplit_protocols::script::internal::parameter_values;
 use netsplit_scenario::Scenario;
+use netsplit_scenario::internal::arguments::parameter_values;
 use netsplit_scenario::internal::sometimes;
 use netsplit_scenario::script::{self, Design, SourceLine};
 use netsplit_sim::Trace;

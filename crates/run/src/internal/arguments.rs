@@ -4,9 +4,11 @@ use crate::model::Scenario;
 use crate::tree::Tree;
 use crate::{names, script};
 use netsplit_protocols::About;
-use netsplit_protocols::script::internal::{Domain, ParameterValues, Value, node_parameters, parameter_values};
+use netsplit_protocols::script::internal::{Domain, ParameterValues, Value, node_parameters};
 use netsplit_sim::Dice;
 use netsplit_sim::internal::draw_subset;
+
+pub use netsplit_protocols::script::internal::parameter_values;
 
 /// The placeholder for one or more different nodes.
 pub const SOME_NODES: &str = "{nodes}";
