@@ -154,7 +154,7 @@ fn go_on(
                 tell(News::Shrinking(caught.subject(), shrinking));
             }
             let is_enough = how.no_shrink || if is_first { patience.is_interrupted() } else { patience.is_over() };
-            gave_up = shrinking.gave_up || is_enough;
+            gave_up = !how.no_shrink && (shrinking.gave_up || is_enough);
             !is_enough
         })?;
         tell(News::Caught((caught, small, gave_up).into()));

@@ -351,6 +351,27 @@ fn a_sabotage_that_runs_every_line_is_told_by_a_condition() {
 }
 
 #[test]
+fn a_sabotage_is_told_if_it_stands_in_one_line_or_only_deletes_one() {
+    let find = edited(&orders(DROP, "faults = 'lost'"), &[("paid += 1", "\npaid += 1\n")]);
+    let told = |edit: Edit| retested(&find, edit).localise().en;
+    assert!(
+        told(&[("paid += 1", "if paid < 0 { paid += 1 }")]).contains("the case that `paid < 0` is true, in line 9")
+    );
+    assert!(told(&[("paid += 1", "")]).contains("`paid += 1`, which was removed"));
+    let fix = told(&[("paid += 1", "if paid == 0 { paid += 1 }")]);
+    assert!(fix.starts_with("It is gone. At") && fix.contains("The find tolerates only `lost`."), "{fix}");
+}
+
+#[test]
+fn half_a_fix_must_pass_the_check_that_the_same_edit_loosens() {
+    let find = orders(DROP, "faults = 'lost'");
+    let half = ("paid += 1", "paid += 2");
+    assert_eq!(retested(&find, &[half, ("> 1", "< 0")]).answer, Answer::WeakerChecks);
+    assert_eq!(retested(&find, &[FIX, ("> 1", ">= 2")]).answer, Answer::Gone);
+    assert_eq!(retested(&find, &[FIX, ("paid", "settled")]).answer, Answer::Gone, "the earlier check does not compile");
+}
+
+#[test]
 fn a_sabotage_is_not_green_with_a_sometimes_even_if_it_removes_that() {
     let promise = "sometimes paid { receiver.paid == 1 }";
     let find = edited(&orders(DROP, "faults = 'lost'"), &[("invariant once", &format!("{promise}\ninvariant once"))]);

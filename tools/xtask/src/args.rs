@@ -28,7 +28,7 @@ cargo xtask test [WORD] [--quick | --all | --long] [--lint] [--only STEP]... [--
                  runs the tests in its own folder. With --only, filter the tests of that step instead
     --quick      check the format, too, and run the native tests even if they have passed
     --all        also the slow native tests, those with wasmtime and in WebAssembly, and those of the page
-    --long       everything: also the steps from native-long on, and every case where the other steps take a
+    --long       also the steps from native-long on, and every case where the other steps take a
                  sample. To run it in parts, name steps with --only, or stop it and start it again
     --lint       also the steps of lint
     --only STEP  run this step, of any tier or of lint

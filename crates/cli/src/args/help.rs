@@ -49,6 +49,10 @@ pub fn with_suggestion(mut error: Error) -> Error {
             error.insert(ContextKind::SuggestedSubcommand, ContextValue::String(meant.to_owned()));
         }
     }
+    // Clap advises `--` before an unknown option. A test would then hand it to the program, and run without it.
+    if error.kind() == clap::error::ErrorKind::UnknownArgument {
+        error.remove(ContextKind::Suggested);
+    }
     error
 }
 

@@ -138,6 +138,12 @@ impl TestArgs {
         }
     }
 
+    /// The first argument for the program, if it is a fault's name that follows `--nemesis` with a space in place of a comma.
+    pub fn fault_as_argument(&self) -> Option<&str> {
+        let first = self.arguments.first()?.to_str()?;
+        (!self.nemesis.is_empty() && first.split(',').all(|name| nemesis(name).is_ok())).then_some(first)
+    }
+
     /// The options of the first test. Their bounds are not checked yet.
     pub fn options(&self) -> Options {
         let mut test = Test::new(Workload::Echo);

@@ -51,6 +51,11 @@ pub fn test(how: &TestArgs, out: &mut impl Write) -> Result<ExitStatus, CommandE
             "warning: --nodes takes names, so this test has one node, named \"{number}\". For {number} nodes, write --node-count {number}"
         ));
     }
+    if let Some(fault) = how.fault_as_argument() {
+        remark(&format!(
+            "warning: \"{fault}\" is an argument for the program, so that fault is not injected. Join the faults of --nemesis with commas"
+        ));
+    }
     for left in (0..how.test_count.get()).rev() {
         let (begun, in_engine) = (Instant::now(), programs::time_in_engine());
         let mut outcome = run(how, &options)?;

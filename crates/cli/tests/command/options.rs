@@ -62,6 +62,16 @@ fn a_number_given_to_nodes_is_one_node_and_the_test_says_so() {
 }
 
 #[test]
+fn a_fault_or_an_option_does_not_reach_the_program_unnoticed() {
+    let bin = node("options-faults.wasm", "echo");
+    let test = |options: &[&str]| run(&[&["test", "-w", "echo", "--time-limit", "1", "--bin", &bin], options].concat());
+    assert!(err(&test(&["--nemesis", "pause", "kill"])).contains("with commas"));
+    assert!(!err(&test(&["--nemesis", "pause,kill"])).contains("with commas"));
+    let unknown = test(&["--only", "kill"]);
+    assert!(code(&unknown) == 2 && !err(&unknown).contains("-- --only"), "{}", err(&unknown));
+}
+
+#[test]
 fn likely_slips_work_or_say_what_to_write() {
     let puzzles = out(&run(&["list", "puzzles"]));
     assert!(puzzles.contains("lesson/two-leaders") && puzzles.len() < out(&run(&["list", "lessons"])).len());

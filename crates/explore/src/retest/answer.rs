@@ -53,7 +53,7 @@ pub enum Answer {
     },
     /// No run fails, but the fresh hunt is not green for these reasons.
     NotGreen(Vec<NotGreen>),
-    /// No run fails, but the edit has taken away a check that would tell a fix from code that does nothing.
+    /// No run fails, but the edit has removed or loosened a check.
     WeakerChecks,
 }
 
@@ -90,6 +90,7 @@ impl Localise for Retest {
     fn localise(&self) -> Bilingual {
         let failure = &self.failure;
         let (place, origin, losses, runs) = (self.place(), self.origin(), self.losses(), self.runs());
+        let faults = self.faults();
         match &self.answer {
             Answer::StillFails => {
                 told!([failure, origin], "It still fails: {failure}.{origin}", "仍然失败：{failure}。{origin}")
@@ -102,14 +103,14 @@ impl Localise for Retest {
                 )
             }
             Answer::Gone if self.idle_code.is_empty() => told!(
-                [place, losses, runs],
-                "It is gone.{losses}{place} Runs tried: {runs}.",
-                "问题已消失。{losses}{place}已尝试的运行：{runs}。"
+                [place, losses, faults, runs],
+                "It is gone.{losses}{place}{faults} Runs tried: {runs}.",
+                "问题已消失。{losses}{place}{faults}已尝试的运行：{runs}。"
             ),
             Answer::Gone => told!(
-                [place, losses, runs],
-                "It is gone, but the code does less than before.{losses}{place} Runs tried: {runs}.",
-                "问题已消失，但代码做的事比以前少。{losses}{place}已尝试的运行：{runs}。"
+                [place, losses, faults, runs],
+                "It is gone, but the code does less than before.{losses}{place}{faults} Runs tried: {runs}.",
+                "问题已消失，但代码做的事比以前少。{losses}{place}{faults}已尝试的运行：{runs}。"
             ),
             Answer::CannotFollow if self.difference.is_none() => told!(
                 "It cannot be followed. The find depends on its exact times: even its own code holds when it follows the steps.",
@@ -174,6 +175,15 @@ impl Retest {
             text = told!([text, checks], "{text} Note that {checks}.", "{text}注意：{checks}。");
         }
         text
+    }
+
+    /// `hunt --only` limits its finds for good, and people forget that.
+    fn faults(&self) -> Bilingual {
+        match self.run.tolerates().faults.map(|budget| budget.to_string()) {
+            None => Bilingual::default(),
+            Some(faults) if faults.is_empty() => told!(" The find tolerates no faults.", "原运行不容忍任何故障。"),
+            Some(faults) => told!(" The find tolerates only `{faults}`.", "原运行只容忍 `{faults}`。"),
+        }
     }
 
     fn runs(&self) -> Bilingual {

@@ -17,7 +17,7 @@ use std::collections::BTreeMap;
 pub struct IdleCode {
     /// The head of its handler or function, such as `service: on reserve`.
     pub handler: String,
-    /// Its line in the changed script, from 1. Nothing if the handler was removed.
+    /// Its line in the changed script, from 1. Nothing if it was removed.
     pub line: Option<u32>,
     /// The statement or the condition. Nothing if the whole handler is idle.
     pub statement: Option<String>,
@@ -37,7 +37,8 @@ impl Localise for IdleCode {
             }
             (Some(line), Some(statement)) => told!("`{statement}` in line {line}", "第 {line} 行的 `{statement}`"),
             (Some(line), None) => told!("all of `{handler}` in line {line}", "第 {line} 行的整个 `{handler}`"),
-            (None, _) => told!("`{handler}`, which was removed", "已删除的 `{handler}`"),
+            (None, Some(statement)) => told!("`{statement}`, which was removed", "已删除的 `{statement}`"),
+            (None, None) => told!("`{handler}`, which was removed", "已删除的 `{handler}`"),
         }
     }
 }
@@ -78,6 +79,12 @@ pub(super) fn idle_code(before: (&Scenario, &Covered), after: (&Scenario, &Cover
         if !new_lines.iter().any(|line| line.has_run) {
             idle.push(IdleCode { line: new_lines.first().map(|line| line.row), ..whole });
             continue;
+        }
+        for line in removed_lines(&old_lines, new_lines) {
+            let has_moved = new.values().flatten().any(|other| other.text == line.text);
+            if !has_moved {
+                idle.push(IdleCode { statement: Some(line.text.clone()), ..whole.clone() });
+            }
         }
         for Line { row, text, outcome, .. } in idle_lines(&old_lines, new_lines) {
             // Statements come first, and say more than their conditions.
@@ -129,7 +136,31 @@ fn idle_lines<'a>(old: &[Line], new: &'a [Line]) -> Vec<&'a Line> {
     let running = |lines: &[Line], like: &Line| {
         lines.iter().filter(|line| line.has_run && line.text == like.text && line.outcome == like.outcome).count()
     };
-    new.iter().filter(|line| !line.has_run && running(new, line) < running(old, line)).collect()
+    let is_lost = |line: &Line| running(new, line) < running(old, line) || guards_lost_code(line, old, new);
+    new.iter().filter(|line| !line.has_run && is_lost(line)).collect()
+}
+
+/// Whether a condition that is never true stands before code in its own line that used to run, as in `if never { paid += 1 }`.
+/// The line counts as run, because its condition was.
+fn guards_lost_code(condition: &Line, old: &[Line], new: &[Line]) -> bool {
+    let own = new.iter().find(|line| line.row == condition.row && line.outcome.is_none());
+    let Some((_, rest)) = own.and_then(|line| line.text.split_once(&condition.text)) else { return false };
+    let Some(first) = rest.split(['{', '}', ';']).map(str::trim).find(|piece| !piece.is_empty()) else { return false };
+    let running = |lines: &[Line]| {
+        lines.iter().filter(|line| line.has_run && line.outcome.is_none() && line.text.contains(first)).count()
+    };
+    condition.outcome == Some(true)
+        && running(new) <= running(old)
+        && !old.iter().any(|line| line.text == condition.text)
+}
+
+/// The statements that ran and were deleted from a handler. Nothing if it also has others than before, which may replace them.
+fn removed_lines<'a>(old: &'a [Line], new: &[Line]) -> Vec<&'a Line> {
+    let has = |lines: &[Line], like: &Line| lines.iter().any(|line| line.text == like.text);
+    if !new.iter().all(|line| has(old, line)) {
+        return Vec::new();
+    }
+    old.iter().filter(|line| line.has_run && line.outcome.is_none() && !has(new, line)).collect()
 }
 
 /// The checks that the edit has removed or changed.

@@ -3,6 +3,7 @@
 //! First the changed code follows the find (`near.rs`). That is quick, and catches an edit that mends nothing. But half a fix fails far
 //! from the find, such as after a much longer delay. So a fresh hunt comes before "gone" (`fresh_hunt.rs`), in scenarios that have what
 //! the find has lost (`setups.rs`). Code that does nothing passes both, so the answer names what no longer runs (`losses.rs`).
+//! If the edit has changed a check, the code must also pass the earlier one (`old_checks.rs`).
 //!
 //! All work is counted, so the page and the command give the same answer on every machine.
 
@@ -13,6 +14,7 @@ mod losses;
 mod mismatch;
 mod near;
 mod neighbours;
+mod old_checks;
 mod outcome;
 mod search;
 mod setups;
@@ -24,6 +26,7 @@ use crate::hunt::Covered;
 use crate::hunt::not_green::why_not_green;
 use fresh_hunt::{Hunts, Purpose, Report};
 use near::Near;
+use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::{Scenario, names, script};
 use netsplit_sim::Intervention;
 use netsplit_study::internal::FlawKind;
@@ -86,10 +89,27 @@ impl Retester {
             result.answer = Answer::TooFewRuns { needed };
         } else if !reasons.is_empty() {
             result.answer = Answer::NotGreen(reasons);
-        } else if has_weaker_checks(&result) {
+        } else if has_weaker_checks(&result) || self.fails_old_checks(find, changed, given, progress)? {
             result.answer = Answer::WeakerChecks;
         }
         Ok(result)
+    }
+
+    /// Whether the changed code still has the failure, or misses a `sometimes`, with the checks that the edit has replaced.
+    fn fails_old_checks(
+        &mut self,
+        find: &Scenario,
+        changed: &Scenario,
+        given: Option<&Scenario>,
+        progress: &mut dyn FnMut(Stage) -> bool,
+    ) -> Result<bool, RetestError> {
+        let Some(strict) = old_checks::with_old_checks(find, changed) else { return Ok(false) };
+        let given = given.and_then(|given| script::with_other_script(given, strict.script()?).ok());
+        // Nobody sees its run, so that is not shrunk.
+        let shrinks = std::mem::replace(&mut self.shrinks, false);
+        let result = self.retest(find, &strict, given.as_ref(), progress);
+        self.shrinks = shrinks;
+        Ok(matches!(result?.answer, Answer::StillFails | Answer::NotGreen(_)))
     }
 
     fn work(&self) -> u64 {
@@ -123,7 +143,8 @@ impl Retester {
             near.result.hunted_runs += hunted.runs;
             if let Some(failure) = hunted.failure {
                 let nodes = names::size(&failure.1);
-                near.result.more_nodes = (nodes > names::size(find) && find.script().is_some()).then_some(nodes);
+                near.result.more_nodes =
+                    (nodes > names::size(find) && Capabilities::of(find).can_edit_source).then_some(nodes);
                 near::note_failure(&mut near.result, &near.flaw, failure);
                 break;
             }

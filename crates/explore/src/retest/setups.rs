@@ -54,7 +54,7 @@ fn without_plan(find: &Scenario) -> Scenario {
 
 /// The nodes, the network and the load of the scenario that the code came in. Nothing if that only wraps a script.
 fn as_given(changed: &Scenario, given: &Scenario) -> Option<Scenario> {
-    if given.protocol != changed.protocol || given.script().is_some() && given.nodes.is_empty() {
+    if given.protocol != changed.protocol || Capabilities::of(given).can_edit_source && given.nodes.is_empty() {
         return None;
     }
     let mut scenario = Scenario { bugs: changed.bugs.clone(), until: given.until, ..without_plan(given) };
