@@ -15,6 +15,8 @@ import { DIST, ROOT } from "./lab.mjs";
 const PAGES = ["README.md", ...readdirSync(join(ROOT, "docs"), { recursive: true }).map((path) => `docs/${path.replaceAll(sep, "/")}`)];
 /** These commands go on until Ctrl-C. */
 const ENDLESS = /^netsplit (open|serve)\b|--watch/;
+/** A retest prints these lines only if it takes some seconds, so no page can show them. */
+const RETEST_PROGRESS = /^netsplit: (retesting .*(runs|%)|shrinking: .*)\n/gm;
 const PATIENCE_MS = 120_000;
 /** The examples are written for a POSIX shell. On Windows, Git brings one. */
 const SHELL = programPath(["sh"], installed("Git/bin/sh.exe"));
@@ -56,6 +58,7 @@ async function run(cwd, { command, shown }) {
   });
   const [status] = await once(shell, "close");
   clearTimeout(timer);
+  if (command.startsWith("netsplit retest")) printed = printed.replace(RETEST_PROGRESS, "");
   // A run that fails is an answer, too. An error counts only if the page shows it.
   const isExpected = isStopped || status === null ? ENDLESS.test(command) : status <= (/^netsplit: (?!warning)/m.test(shown) ? 2 : 1);
   const report = `${command}\n\nThe page shows:\n${shown}\n\nThe command prints, with exit code ${status}:\n${printed.slice(0, 8000)}`;
