@@ -35,7 +35,7 @@ use setups::Setup;
 /// The units of work that a retest gets, unless somebody asks for another number.
 pub const USUAL_WORK: u32 = 100;
 /// The [work](netsplit_study::sweep::work) of the fresh hunt for each unit.
-const WORK_PER_UNIT: u64 = 50_000;
+const WORK_PER_UNIT: u64 = 65_000;
 /// If there is a second setup, it gets this fraction of that on top. Its runs have fewer nodes, and so fewer orders of events.
 const SECOND_SETUP: u64 = 3;
 /// The old code gets this fraction, to show its lines. With more, it would reach rare ones that the changed code misses by chance.
