@@ -49,6 +49,17 @@ pub fn create(path: &Path) -> Result<Option<File>, CommandError> {
     File::create(path).map(Some).map_err(failed(path))
 }
 
+/// A path in a folder that nothing has yet. If the name is taken, a number stands before its `ending`, which includes the dot.
+pub fn unused_path(folder: &Path, stem: &str, ending: &str) -> PathBuf {
+    let mut path = folder.join(format!("{stem}{ending}"));
+    let mut number = 1;
+    while path.symlink_metadata().is_ok() {
+        number += 1;
+        path = folder.join(format!("{stem}-{number}{ending}"));
+    }
+    path
+}
+
 /// Whether a file holds something that this command has not written.
 pub fn is_from_before(path: &Path) -> bool {
     has_content(path) && !written().iter().any(|own| own == path)

@@ -34,11 +34,6 @@ fn holds(path: &Path) -> Option<bool> {
 
 fn unused_name(path: &Path) -> PathBuf {
     let ending = path.extension().unwrap_or_default().to_string_lossy();
-    let mut copy = path.with_extension(format!("failed.{ending}"));
-    let mut number = 1;
-    while copy.symlink_metadata().is_ok() {
-        number += 1;
-        copy = path.with_extension(format!("failed-{number}.{ending}"));
-    }
-    copy
+    let stem = format!("{}.failed", path.file_stem().unwrap_or_default().to_string_lossy());
+    output_file::unused_path(path.parent().unwrap_or(Path::new("")), &stem, &format!(".{ending}"))
 }

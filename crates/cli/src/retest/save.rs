@@ -61,11 +61,5 @@ impl<'a> Destination<'a> {
 /// The find's name in a folder, with a number if that name is taken.
 fn unused_path(folder: &Path, find: &Path, ending: &str) -> PathBuf {
     let stem = if is_run_file(find) { find.file_stem().unwrap_or_default().to_string_lossy() } else { "find".into() };
-    let mut path = folder.join(format!("{stem}{ending}"));
-    let mut number = 1;
-    while path.symlink_metadata().is_ok() {
-        number += 1;
-        path = folder.join(format!("{stem}-{number}{ending}"));
-    }
-    path
+    crate::output_file::unused_path(folder, &stem, ending)
 }
