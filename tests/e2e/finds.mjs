@@ -76,8 +76,8 @@ function retestEdits({ file, path }, { link }) {
 }
 
 function assertRightSolutionHolds(lab, { link }) {
-  const result = retest(link, solutionIn(lab, "solution.mjs").path, "--work", "50");
-  assert.ok(["gone", "cannot-follow", "too-few-runs"].includes(result.answer), result.text);
+  const result = retest(link, solutionIn(lab, "solution.mjs").path);
+  assert.ok(["gone", "cannot-follow"].includes(result.answer), result.text);
 }
 
 /** The retests of all finds after harmless edits. */
