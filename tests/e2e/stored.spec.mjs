@@ -48,6 +48,8 @@ test("the links of the site's ten labs of cc23103b keep their hashes and verdict
 
 test("the links of the site's ten labs of 04eb2862 keep their hashes and verdicts", LONG, () => checkLabLinks("04eb2862"));
 
+test("the links of the site's ten labs of f0f58da2 keep their hashes and verdicts", LONG, () => checkLabLinks("f0f58da2"));
+
 test("a lab file grades the code in a student's link", () => {
   const { passed, levels, reason } = JSON.parse(netsplit("grade", "--json", path("lab.toml"), text("solution.link")));
   assert.deepEqual([passed, levels], [2, 3]);
@@ -148,6 +150,12 @@ test("a run with a kill within a handler and with power cuts keeps its hash as a
 test("a run with its own invariant and requests keeps its hash as a scenario file and a link", () => {
   for (const stored of [path("own.toml", "04eb2862"), text("own.link", "04eb2862")]) {
     assert.match(netsplit("run", stored, "--quiet"), /^hash 294a938132b8aa24 [^]*verdict: fails: no-debt is violated/m);
+  }
+});
+
+test("a run with an eventually, a sometimes, listed values and must-answer keeps its hash as a scenario file and a link", () => {
+  for (const stored of [path("program.toml", "f0f58da2"), text("program.link", "f0f58da2")]) {
+    assert.match(netsplit("run", stored, "--quiet"), /^hash 649ab08d43ffc359 [^]*still does not answer audit[^]*settled: holds[^]*paid: seen/m);
   }
 });
 

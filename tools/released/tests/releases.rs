@@ -7,6 +7,7 @@ mod release_98cb9a3;
 mod release_a5d4e88;
 mod release_cc23103b;
 mod release_d882ccc5;
+mod release_f0f58da2;
 
 #[test]
 fn the_links_of_e8a9767_keep_their_hashes() {
