@@ -2,10 +2,10 @@
 // come from docs/ and from the site's own program, which also draws the runs (src/outline.rs).
 // With KEPT, a copy of them is kept in that folder, and used again until the manual changes.
 
-import { cpSync, existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { readContents } from "./contents.mjs";
-import { ROOT, read } from "./files.mjs";
+import { ROOT, copy, read } from "./files.mjs";
 import { colourScriptsWith } from "./highlight.mjs";
 import { keeping } from "./kept.mjs";
 import { navigation } from "./navigation.mjs";
@@ -112,7 +112,7 @@ async function writePages() {
     write(page.path, page.frame(contents, navigation(contents, { groups, subjects: unlisted, lessons })));
   }
   writeStyles();
-  for (const name of ["figures", "pictures", "picture.png"]) cpSync(join(ROOT, "docs", name), join(out, name), { recursive: true });
+  for (const name of ["figures", "pictures", "picture.png"]) copy(join(ROOT, "docs", name), join(out, name));
   await writeSearch(join(out, "search"), searched, groups);
   console.log(`${pages.length} plain pages are in ${out}`);
 }

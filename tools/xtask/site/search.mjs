@@ -1,9 +1,9 @@
 // Writes the search of the plain pages: an index of Pagefind for each language, and the script that asks them.
 
-import { cpSync, mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import * as pagefind from "pagefind";
-import { ROOT, read } from "./files.mjs";
+import { ROOT, copy, read } from "./files.mjs";
 import { licences } from "./licences.mjs";
 import { plainPath } from "./markdown.mjs";
 import { LANGUAGES, escape } from "./page.mjs";
@@ -101,7 +101,7 @@ export async function writeSearch(folder, pages, groups) {
   } finally {
     await pagefind.close();
   }
-  for (const name of ["search.js", "query.js"]) cpSync(join(ROOT, "www/read", name), join(folder, name));
+  for (const name of ["search.js", "query.js"]) copy(join(ROOT, "www/read", name), join(folder, name));
   writeFileSync(join(folder, "chinese.json"), JSON.stringify(dictionary()));
   writeFileSync(join(folder, "licence.txt"), licences([join(ROOT, "node_modules/pagefind").replaceAll("\\", "/")]));
 }

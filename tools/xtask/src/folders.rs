@@ -39,6 +39,8 @@ pub fn copy(from: &Path, to: &Path) -> Result<(), Failure> {
     files(from)?.iter().try_for_each(|name| copy_file(&from.join(name), &to.join(name)))
 }
 
+/// Not `fs::copy`: on macOS that clones the file, which can look like a change of the original, and `trunk serve` would build
+/// again and again (notify-rs/notify#465).
 pub fn copy_file(from: &Path, to: &Path) -> Result<(), Failure> {
     write(to, fs::read(from).map_err(failure(from))?)
 }

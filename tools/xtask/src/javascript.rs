@@ -20,13 +20,9 @@ const LICENCE: &str = "target/programs/javascript-licence.txt";
 const FEATURES: [&str; 6] =
     ["bulk-memory", "multivalue", "mutable-globals", "nontrapping-float-to-int", "reference-types", "sign-ext"];
 
-/// Puts the runtime into the site. Trunk alone must be able to build the page, so missing packages are no error.
+/// Puts the runtime into the site.
 pub fn add_to_site(project: &Project, site: &Path) -> Result<(), Failure> {
     let changed = |name: &str| project.root.join(name).metadata().and_then(|file| file.modified()).ok();
-    if changed(QUICKJS).is_none() || changed(WASM_MERGE).is_none() {
-        println!("quickjs-wasi is not installed, so this site runs no JavaScript. `cargo xtask dist` installs it.");
-        return Ok(());
-    }
     let sources = folders::files(&project.root.join(SOURCES))?.into_iter().map(|name| format!("{SOURCES}/{name}"));
     // npm gives its files a date of their own, so the list of packages stands for them.
     let mut inputs = sources.chain([DRIVER, COMPILER, "node_modules/.package-lock.json"].map(str::to_owned));

@@ -18,6 +18,7 @@ mod install;
 mod installer;
 mod interpreter;
 mod javascript;
+mod lock_files;
 mod mutants;
 mod named;
 mod offline;
@@ -93,6 +94,6 @@ fn obey(request: Request) -> Result<ExitCode, Failure> {
         }
         Request::Release(step) => release::release(&project, &step).map(|()| ExitCode::SUCCESS),
         Request::Bless => bless::bless(&project),
-        Request::FinishPage => page::finish().map(|()| ExitCode::SUCCESS),
+        Request::FinishPage => page::finish(&project).map(|()| ExitCode::SUCCESS),
     }
 }

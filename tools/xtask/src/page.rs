@@ -4,12 +4,25 @@ use std::path::Path;
 use std::{env, fs};
 
 use crate::project::Project;
+use crate::setup::{self, Need};
 use crate::{
-    Failure, editor, interpreter, javascript, offline, plain_pages, policy, programs, scenarios, styles, typeface,
-    wasm_opt,
+    Failure, editor, folders, interpreter, javascript, offline, plain_pages, policy, programs, scenarios, styles,
+    typeface, wasm_opt,
 };
 
-pub fn finish() -> Result<(), Failure> {
+/// The folders that the page reads from, each with its name in the site. Trunk's `copy-dir` would copy them with `fs::copy`,
+/// which [`folders::copy_file`] avoids.
+const FOLDERS: [(&str, &str); 7] = [
+    ("www/labs", "labs"),
+    ("www/stills", "stills"),
+    ("docs/figures", "figures"),
+    ("docs/protocols", "protocols"),
+    ("crates/study/lessons", "lessons"),
+    ("crates/study/puzzles", "puzzles"),
+    ("crates/script/src/script/solutions", "solutions"),
+];
+
+pub fn finish(project: &Project) -> Result<(), Failure> {
     let staging =
         env::var("TRUNK_STAGING_DIR").map_err(|_| "finish-page is for Trunk to call, see Trunk.toml".to_owned())?;
     // On Windows, Trunk gives a verbatim path, which esbuild cannot read.
@@ -17,22 +30,29 @@ pub fn finish() -> Result<(), Failure> {
     let staging = Path::new(staging.strip_prefix(r"\\?\").filter(is_on_drive).unwrap_or(&staging));
     let page = staging.join("index.html");
     let cannot = |error| format!("{}: {error}", page.display());
-    let project = Project::find()?;
-    let html = typeface::add_to_site(&project.root, staging, &fs::read_to_string(&page).map_err(cannot)?)?;
+    for (folder, name) in FOLDERS {
+        folders::copy(&project.root.join(folder), &staging.join(name))?;
+    }
+    programs::add_to_site(project, staging)?;
+    let mut html = fs::read_to_string(&page).map_err(cannot)?;
+    // Rust and Trunk alone must be able to build the page, so missing packages are no error.
+    let packages = setup::ensure(project, Need::NpmPackages);
+    if packages.is_ok() {
+        html = typeface::add_to_site(&project.root, staging, &html)?;
+        javascript::add_to_site(project, staging)?;
+        editor::add_to_site(project, staging)?;
+    }
     let html = styles::joined(staging, &html)?;
     let html = scenarios::write(&project.root, staging, &html)?;
-    programs::add_to_site(&project, staging)?;
-    javascript::add_to_site(&project, staging)?;
-    editor::add_to_site(&project, staging)?;
     // Anything but a debug build keeps the policy: an unknown profile must not loosen it.
     let debug = env::var("TRUNK_PROFILE").as_deref() == Ok("debug");
-    if env::var_os(interpreter::DEFERRED).is_none() || interpreter::was_built(&project) {
-        interpreter::add_to_site(&project, staging, !debug)?;
+    if env::var_os(interpreter::DEFERRED).is_none() || interpreter::was_built(project) {
+        interpreter::add_to_site(project, staging, !debug)?;
     }
     let address = styles::attribute(&html, "data-wasm").ok_or("the page does not name its program")?;
     let program = staging.join(address.rsplit('/').next().unwrap_or(address));
-    if !debug {
-        wasm_opt::optimise(&project, &program)?;
+    if !debug && packages.is_ok() {
+        wasm_opt::optimise(project, &program)?;
     }
     let mut html = with_program_size(&program, &html)?;
     // The page that the tests open is a debug build without that script.
@@ -44,9 +64,11 @@ pub fn finish() -> Result<(), Failure> {
     if !debug {
         offline::list_files(staging)?;
     }
-    // After that list, so that no browser fetches the manual unasked.
-    if reloads || env::var_os(plain_pages::SERVED).is_some() {
-        plain_pages::add_to_served_site(&project, staging);
+    if let Err(failure) = packages {
+        println!("This site has no labs, no manual and only a plain editor: {failure}");
+    } else if reloads || env::var_os(plain_pages::SERVED).is_some() {
+        // After that list, so that no browser fetches the manual unasked.
+        plain_pages::add_to_served_site(project, staging);
     }
     Ok(())
 }

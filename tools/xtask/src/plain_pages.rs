@@ -9,8 +9,6 @@ use crate::{Failure, process, programs};
 /// `cargo xtask serve` sets this variable for Trunk's hook.
 pub const SERVED: &str = "NETSPLIT_SERVED";
 
-const PACKAGES: [&str; 3] = ["node_modules/marked", "node_modules/highlight.js", "node_modules/pagefind"];
-
 fn writer(project: &Project, site: &Path) -> Command {
     let mut write = project.command("node", &["tools/xtask/site/plain.mjs"]);
     write.arg(site);
@@ -24,10 +22,6 @@ pub fn add_to_site(project: &Project, site: &Path, log: &Path) -> Result<(), Fai
 /// For a page that is rebuilt on every change. A copy is kept, so that a change of code does not wait for the manual.
 /// The page works without the manual, so a failure is only told.
 pub fn add_to_served_site(project: &Project, site: &Path) {
-    if !PACKAGES.iter().all(|package| project.root.join(package).exists()) {
-        println!("The npm packages are not installed, so this site has no manual. `npm ci` installs them.");
-        return;
-    }
     let kept = project.root.join("target/xtask/plain-pages");
     if let Err(failure) = programs::run(writer(project, site).arg(kept)) {
         println!("This site has no manual: {failure}");

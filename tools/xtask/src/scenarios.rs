@@ -7,7 +7,7 @@ use std::fs;
 use std::path::Path;
 
 use crate::project::{entries, protocols};
-use crate::{Failure, named};
+use crate::{Failure, folders, named};
 
 /// Where the texts of the theory pages are.
 const THEORY: &str = "crates/study/src/theory/texts";
@@ -38,10 +38,8 @@ pub fn write(root: &Path, folder: &Path, html: &str) -> Result<String, Failure> 
 /// The page fetches a scenario's notes when it opens that, from `notes/PROTOCOL/SCENARIO.toml`.
 fn copy_notes(root: &Path, site: &Path) -> Result<(), Failure> {
     for (name, protocol) in protocols(root)? {
-        let (from, to) = (protocol.join(NOTES), site.join(NOTES).join(name));
-        for file in if from.is_dir() { entries(&from)? } else { Vec::new() } {
-            let copied = fs::create_dir_all(&to).and_then(|()| fs::copy(from.join(&file), to.join(&file)));
-            copied.map_err(|error| format!("{file}: {error}"))?;
+        if protocol.join(NOTES).is_dir() {
+            folders::copy(&protocol.join(NOTES), &site.join(NOTES).join(name))?;
         }
     }
     Ok(())

@@ -19,10 +19,6 @@ pub fn serve(project: &Project, options: &ServeOptions) -> Result<ExitCode, Fail
     let start = Instant::now();
     report::heading("set-up");
     setup::ensure_all(project, &[Need::WasmTarget, Need::WasiTarget, Need::WasmBindgen, Need::Trunk])?;
-    // Everything but JavaScript works without Node.js.
-    if let Err(failure) = setup::ensure(project, Need::NpmPackages) {
-        report::note(&format!("the labs will not run: {failure}"));
-    }
     report::note(&format!("ready after {}", report::seconds(start.elapsed())));
 
     let port = options.port.unwrap_or(PORT);

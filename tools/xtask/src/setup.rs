@@ -102,7 +102,6 @@ pub fn ensure(project: &Project, need: Need) -> Result<(), Failure> {
         }
         Need::NpmPackages => {
             ensure(project, Need::Node)?;
-            system::find(project, &system::NPM)?;
             node_modules(project)
         }
     }
@@ -132,8 +131,8 @@ fn node_version(project: &Project) -> Result<(), Failure> {
 
 fn too_old(found: &str) -> Failure {
     format!(
-        "this command needs Node.js {OLDEST_NODE} or newer, and {found}: install it, from nodejs.org or with a \
-         version manager such as fnm or nvm, and run this command again"
+        "Node.js {OLDEST_NODE} or newer is needed, and {found}. Install it from nodejs.org, or with a version manager \
+         such as fnm or nvm. Then run this command again"
     )
 }
 
@@ -144,6 +143,7 @@ fn node_modules(project: &Project) -> Result<(), Failure> {
         report::note("have the npm packages of package-lock.json");
         return Ok(());
     }
+    system::find(project, &system::NPM)?;
     install(project, "the npm packages of package-lock.json", "npm", &["ci", "--ignore-scripts"])
 }
 

@@ -8,14 +8,9 @@ use crate::{Failure, folders, named, programs};
 const PACKAGE: &str = "node_modules/@fontsource-variable/inter";
 const FONT: &str = "files/inter-latin-wght-normal.woff2";
 
-/// Copies the font and its licence, and returns the page with links to the font and its style. Without the package, the page
-/// asks for no font, and the system's serves.
+/// Copies the font and its licence, and returns the page with links to the font and its style.
 pub fn add_to_site(root: &Path, site: &Path, html: &str) -> Result<String, Failure> {
     let package = root.join(PACKAGE);
-    if !package.exists() {
-        println!("Inter is not installed, so this site has the system's font. `cargo xtask dist` installs it.");
-        return Ok(html.to_owned());
-    }
     let font = package.join(FONT);
     let name = named::write(site, "inter", "woff2", &fs::read(&font).map_err(folders::failure(&font))?)?;
     let licence = folders::read(&package.join("LICENSE"))?;
@@ -24,15 +19,4 @@ pub fn add_to_site(root: &Path, site: &Path, html: &str) -> Result<String, Failu
     folders::write(&site.join("typeface.css"), format!("@font-face {{ {face} }}\n"))?;
     let preload = format!("<link rel=\"preload\" href=\"{name}\" crossorigin=\"anonymous\" as=\"font\">");
     Ok(html.replacen("</head>", &format!("<link rel=\"stylesheet\" href=\"typeface.css\">{preload}</head>"), 1))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn without_the_package_the_page_asks_for_no_font() {
-        let nowhere = Path::new("no-such-folder");
-        assert_eq!(add_to_site(nowhere, nowhere, "<head></head>").as_deref(), Ok("<head></head>"));
-    }
 }

@@ -23,12 +23,8 @@ const PASSES: [&str; 11] = [
     "strip-debug",
 ];
 
-/// Rewrites a WebAssembly file in its place. Trunk alone must be able to build the page, so a missing tool is no error.
+/// Rewrites a WebAssembly file in its place.
 pub fn optimise(project: &Project, program: &Path) -> Result<(), Failure> {
-    if !project.root.join(WASM_OPT).is_file() {
-        println!("wasm-opt is not installed, so the page is larger than it need be. `cargo xtask dist` installs it.");
-        return Ok(());
-    }
     let mut command = project.command("node", &[WASM_OPT, "--shrink-level", "2"]);
     command.args(PASSES.map(|name| format!("--{name}")));
     let status = command.arg(program).arg("--output").arg(program).status();

@@ -24,7 +24,7 @@ pub const WASM: Inputs =
     &[RUST, &["package*.json", "tests/browser", "tests/node", "tests/e2e/browser.mjs", "tests/e2e/wasm.mjs"]];
 pub const PAGE: Inputs =
     &[RUST, SITE, &["docs/invariants.md", "docs/labs.md", "tests/e2e", "tests/labs", "tests/parity"]];
-pub const WITHOUT_XTASK: Inputs = &[RUST, SITE, &[".cargo", "tests"]];
+pub const WITHOUT_XTASK: Inputs = &[RUST, SITE, &[".cargo", "docs", "tests"]];
 pub const MANUAL: Inputs = &[RUST, SITE, &["README.md", "docs", "tests/e2e"]];
 
 #[cfg(test)]
