@@ -32,10 +32,13 @@ async function engine() {
   return loaded;
 }
 
-/** Downloads the runtime of nodes in JavaScript. @param {string} path */
+/**
+ * Downloads the runtime of nodes in JavaScript. For a missing file, some hosts send a 404 and others their first page.
+ * `receive_program` refuses both alike. @param {string} path
+ */
 async function runtime(path) {
   const response = await fetch(new URL(path, address));
-  if (!response.ok) throw new Error(`this site has no ${path}. In a checkout, run npm ci before Trunk`);
+  if (!response.ok && response.status !== 404) throw new Error(`the host answers ${path} with status ${response.status}`);
   return new Uint8Array(await response.arrayBuffer());
 }
 
@@ -61,11 +64,13 @@ async function serve({ number, task, order, wasm, needs }) {
   const say = (part) => self.postMessage({ number, part });
   try {
     const { loaded, exports } = await program;
-    const isReady = !wasm || loaded.receive_program(...(await Promise.all([engine(), needs ? runtime(needs) : undefined])), wasm, say);
-    if (task) {
+    const refused = wasm && loaded.receive_program(...(await Promise.all([engine(), needs ? runtime(needs) : undefined])), wasm);
+    if (refused) {
+      self.postMessage({ number, refused });
+    } else if (task) {
       await call(exports.take_task, task, say);
       self.postMessage({ number, done: true });
-    } else if (isReady) {
+    } else {
       await call(exports.take_order, order);
       while (open === 1 && (await call(exports.execute, say))) await pause();
     }

@@ -575,7 +575,6 @@ pub(crate) fn hunt_shrinking(count: impl Display) -> Bilingual { told!("shrinkin
 pub(crate) fn hunt_gave_up(count: impl Display) -> Bilingual { told!("{count} events, not fully shrunk", "{count} 个事件，未缩减完") }
 pub(crate) const HUNT_FINDS: Words = words("Runs that were found", "找到的运行");
 pub(crate) fn hunt_events(count: impl Display) -> Bilingual { told!("{count} events", "{count} 个事件") }
-pub(crate) fn hunt_failed(reason: impl Display) -> Bilingual { told!("The search stopped. {reason}", "搜索已停止。{reason}") }
 pub(crate) const CANNOT_EXPLORE: Words = words("Other orders of events cannot be tried here, because the states of these nodes cannot be copied.", "这里无法尝试其他事件顺序，因为这些节点的状态无法复制。");
 pub(crate) const EXPLORE_START: Words = words("Try every order of events", "尝试所有事件顺序");
 pub(crate) const EXPLORE_LIMITS: Words = words("“Try every order of events” allows at most:", "“尝试所有事件顺序”最多允许：");

@@ -2,12 +2,12 @@
 //! from those outputs. Only when it has them all is the first run replayed, to find the code that ran in each event.
 
 use super::engine::{EngineModule, connect};
+use super::error::WorkerError;
 use super::news::{Pace, outcome, tell};
 use super::test_outcome::TestOutcome;
 use js_sys::{Date, Function, JsString};
 use netsplit_scenario::program::internal::javascript::add_runtime;
 use netsplit_scenario::program::internal::{EventCode, Tracer};
-use netsplit_scenario::program::wasi::Refusal;
 use netsplit_scenario::program::{self, Digest, Outputs};
 use netsplit_scenario::{Cursor, Progress, Recorded, Scenario, Session, Tree, Unplayable, open_unhashed};
 use netsplit_sim::{EventId, Planned, Time};
@@ -54,8 +54,6 @@ impl Goal {
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ExecutionNews {
-    /// The file is no program that can run.
-    Refused(Refusal),
     /// More is known.
     Executed {
         /// The order's number.
@@ -103,14 +101,18 @@ thread_local! {
     static CURRENT: RefCell<Option<Execution>> = const { RefCell::new(None) };
 }
 
-/// Gives this worker a program, its engine, and its runtime if it is JavaScript. If it is no program, `say` hears why, and the result is false.
+/// Gives this worker a program, its engine, and its runtime if it is JavaScript. If the program cannot run, the result is a
+/// `WorkerError` as JSON.
 #[wasm_bindgen]
-pub fn receive_program(engine: EngineModule, runtime: Option<Vec<u8>>, wasm: Vec<u8>, say: &Function) -> bool {
+pub fn receive_program(engine: EngineModule, runtime: Option<Vec<u8>>, wasm: Vec<u8>) -> Option<String> {
     connect(engine);
     program::forget(); // So does the page, when somebody has edited the program before.
-    let added =
-        runtime.map_or(Ok(()), |runtime| add_runtime(&runtime)).and_then(|()| program::add_program(wasm.into()));
-    added.map_err(|refusal| tell(say, &ExecutionNews::Refused(refusal))).is_ok()
+    let error = if runtime.is_some_and(|runtime| add_runtime(&runtime).is_err()) {
+        WorkerError::NoRuntime
+    } else {
+        WorkerError::Refused(program::add_program(wasm.into()).err()?)
+    };
+    serde_json::to_string(&error).ok()
 }
 
 /// Takes an [`Order`], written as JSON, in place of the one before. The [`outcome`] is an error if it is none, or if one of its

@@ -2,6 +2,7 @@
 //! program and passes it tasks.
 
 mod engine;
+mod error;
 mod execute;
 mod explain;
 mod explore;
@@ -12,6 +13,7 @@ mod released;
 mod retest;
 mod test_outcome;
 
+pub(crate) use error::WorkerError;
 pub(crate) use execute::{ExecutionNews, Goal, Order};
 pub(crate) use explain::{ExplainNews, ExplainTask, explain_link};
 pub(crate) use grade::{BatchResult, GradeTask, Graded};

@@ -148,6 +148,16 @@ test("a student reads the task, fails, mends the node, and takes it to the next 
   assert.deepEqual(errors, []);
 });
 
+test("on a site without the runtime of JavaScript, a lab says what is missing and how to get it", async () => {
+  // This is how some hosts answer for a missing file.
+  const route = ["**/javascript.wasm", (asked) => asked.fulfill({ contentType: "text/html", body: "<!doctype html>" })];
+  const { page } = await open("#lab/echo", { reducedMotion: "reduce", route });
+  const advice = /programs\/javascript\.wasm is missing.*install Node\.js/;
+  await becomes(() => page.locator('[data-outcome="cannot-run"]').innerText(), advice);
+  await click(page, "examine");
+  await becomes(() => page.locator("#script-said .wrong:not([data-outcome])").innerText(), advice);
+});
+
 test("a link holds a teacher's lab and a student's code, and a level shows its cost beside its bound", async () => {
   const mine = written("mine.toml", text(ROOT, "docs/labs.md").match(/```toml\n([^]*?)```/)[1]);
   const student = await open(`#${netsplit("link", mine).trim()}`, { reducedMotion: "reduce" });

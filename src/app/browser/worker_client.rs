@@ -1,7 +1,7 @@
 //! The page's handle to one web worker (`www/worker.js`), which runs one task at a time.
 
 use crate::app::browser;
-use crate::worker::{BugTask, ExplainTask, GradeTask, Order, RetestTask, Task};
+use crate::worker::{BugTask, ExplainTask, GradeTask, Order, RetestTask, Task, WorkerError};
 use js_sys::{Object, Reflect, Uint8Array};
 use netsplit_explore::internal::Answer;
 use netsplit_scenario::file;
@@ -21,7 +21,7 @@ pub(crate) enum WorkerMessage {
     /// The task is done.
     Done,
     /// It cannot be done.
-    Failed(String),
+    Failed(WorkerError),
 }
 
 /// A web worker and its unread messages.
@@ -51,7 +51,8 @@ impl WorkerClient {
         worker.set_onmessage(Some(heard.as_ref().unchecked_ref()));
         let hear = inbox.clone();
         let broken = Closure::<dyn FnMut(web_sys::Event)>::new(move |_: web_sys::Event| {
-            hear.borrow_mut().push((u32::MAX, WorkerMessage::Failed("the worker broke down".to_owned())));
+            let error = WorkerError::Exception("the worker broke down".to_owned());
+            hear.borrow_mut().push((u32::MAX, WorkerMessage::Failed(error)));
         });
         worker.set_onerror(Some(broken.as_ref().unchecked_ref()));
         Some(WorkerClient { worker, inbox, busy: None, tasks: 0, program: None, _heard: heard, _broken: broken })
@@ -165,10 +166,14 @@ fn read(message: &JsValue) -> Option<(u32, WorkerMessage)> {
     let get = |name: &str| Reflect::get(message, &name.into()).ok();
     let number = get("number")?.as_f64()? as u32;
     let text = |name: &str| get(name).and_then(|value| value.as_string());
-    let inbox = match (text("part"), text("failed")) {
-        (Some(part), _) => WorkerMessage::Part(part),
-        (None, Some(reason)) => WorkerMessage::Failed(reason),
-        (None, None) => WorkerMessage::Done,
+    let message = if let Some(part) = text("part") {
+        WorkerMessage::Part(part)
+    } else if let Some(error) = text("refused") {
+        WorkerMessage::Failed(serde_json::from_str(&error).unwrap_or(WorkerError::Exception(error)))
+    } else if let Some(reason) = text("failed") {
+        WorkerMessage::Failed(WorkerError::Exception(reason))
+    } else {
+        WorkerMessage::Done
     };
-    Some((number, inbox))
+    Some((number, message))
 }

@@ -2,7 +2,7 @@
 
 use super::worker_client::{WorkerClient, WorkerMessage, WorkerTask};
 use crate::app::browser;
-use crate::worker::{Exploration, FoundRun, Graded, SearchReport};
+use crate::worker::{Exploration, FoundRun, Graded, SearchReport, WorkerError};
 use netsplit_explore::hunt::Covered;
 
 /// More workers than this are never started.
@@ -25,8 +25,8 @@ pub(crate) struct WorkerPool {
     pub coverage: Option<Exploration>,
     /// The batches of a grade that have ended, until somebody takes them.
     pub graded: Vec<Graded>,
-    /// The error that ended the search, untranslated; empty if this browser has no workers.
-    pub failed: Option<String>,
+    /// The error that ended the search.
+    pub failed: Option<WorkerError>,
 }
 
 impl WorkerPool {
@@ -47,7 +47,7 @@ impl WorkerPool {
             batches: vec![None; clients.len()],
             coverage: None,
             graded: Vec::new(),
-            failed: clients.is_empty().then(String::new),
+            failed: clients.is_empty().then_some(WorkerError::NotStarted),
             clients: clients.into_iter().enumerate().collect(),
         }
     }
@@ -114,7 +114,7 @@ impl WorkerPool {
                                 self.batches[nth] = Some(graded.batch);
                                 self.graded.push(graded);
                             }
-                            Err(_) => self.failed = Some(error.to_string()),
+                            Err(_) => self.failed = Some(WorkerError::Exception(error.to_string())),
                         },
                     },
                     WorkerMessage::Failed(reason) => self.failed = Some(reason),

@@ -58,12 +58,8 @@ pub(super) fn other_runs(app: &App) -> Html {
 
 /// What is looked for, and how far the search is.
 fn outcome(hunt: &HuntState, language: Language) -> Html {
-    match hunt.failed() {
-        None => {}
-        Some("") => return html! { <p class="wrong">{ language.of(word::NO_WORKER) }</p> },
-        Some(reason) => {
-            return html! { <p class="wrong">{ language.pick(word::hunt_failed(reason)) }</p> };
-        }
+    if let Some(error) = hunt.failed() {
+        return html! { <p class="wrong">{ language.pick(error.localise()) }</p> };
     }
     let ([runs, events, reached], took) = hunt.done();
     if hunt.explores {

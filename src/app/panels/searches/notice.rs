@@ -51,8 +51,7 @@ fn runs_tried(runs: u64) -> Bilingual {
 
 fn hunt_status(hunt: &HuntState) -> Bilingual {
     match hunt.failed() {
-        Some("") => word::NO_WORKER.localise(),
-        Some(reason) => word::hunt_failed(reason),
+        Some(error) => error.localise(),
         None if !hunt.finds.is_empty() => FOUND.localise(),
         None if hunt.is_running() => SEARCHING.localise(),
         None => match hunt.not_green.first() {

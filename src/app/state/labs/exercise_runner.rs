@@ -9,7 +9,7 @@ use crate::app::browser::worker_pool::WorkerPool;
 use crate::app::state::editor::code::{EditorState, key_of};
 use crate::app::state::editor::drafts::{Drafts, Owner};
 use crate::app::state::editor::program::most_workers;
-use crate::worker::GradeTask;
+use crate::worker::{GradeTask, WorkerError};
 use netsplit_explore::grade::{Exercise, Failure};
 use netsplit_explore::internal::{Answer, Assignment};
 use netsplit_scenario::Scenario;
@@ -222,9 +222,9 @@ impl ExerciseRunner {
         let task = |part, of| GradeTask::new(assignment, answer.clone(), share(part, of));
         self.pool = WorkerPool::at_most(most_workers(nodes).min(plan.len() as u64), task);
     }
-    /// The error that ended the check, untranslated.
-    pub fn failed(&self) -> Option<&str> {
-        self.pool.failed.as_deref()
+    /// The error that ended the check.
+    pub fn failed(&self) -> Option<&WorkerError> {
+        self.pool.failed.as_ref()
     }
     /// Breaks off.
     pub fn stop(&mut self) {

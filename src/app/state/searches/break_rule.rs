@@ -4,7 +4,7 @@
 
 use crate::app::browser::worker_client::{WorkerClient, WorkerMessage};
 use crate::app::state::playing::run::CurrentRun;
-use crate::worker::BugTask;
+use crate::worker::{BugTask, WorkerError};
 use netsplit_explore::internal::BugReport;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::link::decode;
@@ -21,8 +21,8 @@ pub(crate) struct RuleTrial {
     pub events: u64,
     /// The events of the failing run so far, once there is one.
     pub shrunk_to: Option<u64>,
-    /// The error that ended the search, untranslated; empty if this browser has no workers.
-    pub error: Option<String>,
+    /// The error that ended the search.
+    pub error: Option<WorkerError>,
     /// The run that fails without the rule.
     pub failing: Option<(Scenario, Source)>,
     /// The run that is replayed with the rule.
@@ -68,7 +68,7 @@ impl RuleTrial {
         if let Some(worker) = &mut worker {
             worker.give(&BugTask { protocol: protocol.to_owned(), bug: rule.bug.to_owned() });
         }
-        RuleTrial { error: worker.is_none().then(String::new), worker, ..RuleTrial::new(rule) }
+        RuleTrial { error: worker.is_none().then_some(WorkerError::NotStarted), worker, ..RuleTrial::new(rule) }
     }
 
     pub fn is_searching(&self) -> bool {
@@ -100,7 +100,7 @@ impl RuleTrial {
         let messages = self.worker.as_mut().map(WorkerClient::listen).unwrap_or_default();
         for message in &messages {
             match message {
-                WorkerMessage::Part(text) => self.error = self.read(text).err(),
+                WorkerMessage::Part(text) => self.error = self.read(text).err().map(WorkerError::Exception),
                 WorkerMessage::Failed(reason) => self.error = Some(reason.clone()),
                 WorkerMessage::Done => {}
             }

@@ -5,7 +5,7 @@ use crate::app::browser;
 use crate::app::browser::worker_pool::WorkerPool;
 use crate::app::state::editor::program;
 use crate::app::state::playing::run::CurrentRun;
-use crate::worker::{Exploration, FoundRun, Limits, Task};
+use crate::worker::{Exploration, FoundRun, Limits, Task, WorkerError};
 use netsplit_explore::hunt::{FaultBudget, PointCoverage};
 use netsplit_explore::internal::{NeverRepeated, NotGreen, RunsWithoutVerdict, runs_without_verdict, why_not_green};
 use netsplit_explore::unreached::Unreached;
@@ -91,9 +91,9 @@ impl HuntState {
         self.pool.coverage.as_ref()
     }
 
-    /// The error that ended the search, untranslated.
-    pub fn failed(&self) -> Option<&str> {
-        self.pool.failed.as_deref()
+    /// The error that ended the search.
+    pub fn failed(&self) -> Option<&WorkerError> {
+        self.pool.failed.as_ref()
     }
 
     /// Begins a hunt.

@@ -5,8 +5,7 @@
 
 use crate::app::browser::worker_client::{WorkerClient, WorkerMessage};
 use crate::app::state::editor::code::EditorState;
-use crate::locale::word;
-use crate::worker::{RetestAnswer, RetestNews, RetestStage, RetestTask};
+use crate::worker::{RetestAnswer, RetestNews, RetestStage, RetestTask, WorkerError};
 use netsplit_explore::internal::retest::USUAL_WORK;
 use netsplit_scenario::{Scenario, Tree};
 use netsplit_sim::Planned;
@@ -85,9 +84,9 @@ impl RetestState {
                         self.answer = Some(answer);
                         self.is_answer_new = true;
                     }
-                    Err(error) => self.fail(&error.to_string()),
+                    Err(error) => self.fail(&WorkerError::Exception(error.to_string())),
                 },
-                WorkerMessage::Failed(reason) => self.fail(reason),
+                WorkerMessage::Failed(error) => self.fail(error),
                 WorkerMessage::Done => {}
             }
         }
@@ -99,13 +98,14 @@ impl RetestState {
         let work = self.more_work.unwrap_or(USUAL_WORK);
         self.stage = RetestStage::Starting;
         let changed = editor.with_text(&find)?;
-        let worker = self.worker.take().or_else(WorkerClient::spawn).ok_or_else(|| word::NO_WORKER.localise())?;
+        let worker =
+            self.worker.take().or_else(WorkerClient::spawn).ok_or_else(|| WorkerError::NotStarted.localise())?;
         self.worker.insert(worker).give(&RetestTask { find, changed, work });
         Ok(())
     }
 
-    fn fail(&mut self, reason: &str) {
+    fn fail(&mut self, error: &WorkerError) {
         self.worker = None;
-        self.answer = Some(RetestAnswer::of_error(&word::hunt_failed(reason)));
+        self.answer = Some(RetestAnswer::of_error(&error.localise()));
     }
 }

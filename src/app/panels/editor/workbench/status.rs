@@ -20,7 +20,7 @@ use netsplit_explore::grade::FailingRun;
 use netsplit_scenario::internal::model_title;
 use netsplit_scenario::program::test_of;
 use netsplit_script::Mistake;
-use netsplit_text::{Words, told, words};
+use netsplit_text::{Localise, Words, told, words};
 use yew::prelude::*;
 
 const RUNNING: Words = words("Your code is running…", "你的代码正在运行…");
@@ -94,8 +94,8 @@ fn of_check(app: &App, state: &State) -> Option<Html> {
     if let Some(level) = results.iter().position(|it| matches!(it, LevelResult::Checking(_))).map(|index| index + 1) {
         return Some(html! { <p>{ language.pick(told!("Checking level {level}…", "正在检验第 {level} 级…")) }</p> });
     }
-    if let Some(reason) = runner.failed() {
-        return Some(html! { <p class="wrong">{ language.pick(word::hunt_failed(reason)) }</p> });
+    if let Some(error) = runner.failed() {
+        return Some(html! { <p class="wrong">{ language.pick(error.localise()) }</p> });
     }
     if runner.is_outdated(&state.editor.text) {
         return None;
@@ -150,6 +150,10 @@ fn of_run(app: &App, state: &State) -> Html {
     if !state.editor.is_javascript {
         let text = if state.shows_failure() { next_edit() } else { word::SCRIPT_RUNS };
         return html! { <p class="faint" data-outcome="runs">{ language.of(text) }</p> };
+    }
+    // The lab's task can cover the picture, and with it the notice that says the same.
+    if let Some(reason) = state.programs.failure() {
+        return html! { <p class="wrong" data-outcome="cannot-run">{ reason.told(language) }</p> };
     }
     let Some(outcome) = outcome(state) else {
         return html! { <p class="faint" data-outcome="running">{ language.of(RUNNING) }</p> };

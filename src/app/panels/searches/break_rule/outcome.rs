@@ -72,9 +72,8 @@ pub(super) fn status(state: &State, trial: &RuleTrial, phase: &Phase) -> (&'stat
 }
 
 fn known_run(trial: &RuleTrial) -> Bilingual {
-    let reason = match trial.error.as_deref() {
-        Some("") => word::NO_WORKER.localise(),
-        Some(error) => word::hunt_failed(format!("{error}.")),
+    let reason = match &trial.error {
+        Some(error) => error.localise(),
         None if trial.shrunk_to.is_some() => told!("The search was stopped.", "搜索已停止。"),
         None => {
             told!("This short search found no run that needs the rule.", "这次简短的搜索没有找到需要这条规则的运行。")

@@ -3,7 +3,7 @@
 use crate::app::browser::worker_client::{WorkerClient, WorkerMessage};
 use crate::app::state::editor::run_code::RunCode;
 use crate::locale::ErrorMessage;
-use crate::worker::{ExecutionNews, Goal, Order, TestOutcome};
+use crate::worker::{ExecutionNews, Goal, Order, TestOutcome, WorkerError};
 use netsplit_scenario::program::internal::javascript::is_bundle;
 use netsplit_scenario::program::{self, Digest};
 use netsplit_scenario::{Cursor, Session};
@@ -107,7 +107,8 @@ impl Executor {
                     Ok(news) => self.hear(news),
                     Err(error) => self.break_down(&error.to_string()),
                 },
-                WorkerMessage::Failed(reason) => self.break_down(reason),
+                WorkerMessage::Failed(WorkerError::Exception(reason)) => self.break_down(reason),
+                WorkerMessage::Failed(error) => self.fail(error.clone().into()),
                 WorkerMessage::Done => {}
             }
         }
@@ -116,7 +117,6 @@ impl Executor {
 
     fn hear(&mut self, news: ExecutionNews) {
         match news {
-            ExecutionNews::Refused(refusal) => self.fail(program::refused(&refusal).into()),
             ExecutionNews::Traced { order, code } => {
                 if let Some(run) = self.order.as_ref().filter(|it| it.number == order).and_then(|it| it.goals.first()) {
                     let empty = || Rc::new(RunCode { run: run.clone(), events: BTreeMap::new() });

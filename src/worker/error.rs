@@ -1,0 +1,38 @@
+//! Why a worker cannot do what it was asked to.
+
+use crate::locale::word;
+use netsplit_scenario::program::internal::javascript::RUNTIME;
+use netsplit_scenario::program::{self, wasi::Refusal};
+use netsplit_text::{Bilingual, Localise, told};
+use serde::{Deserialize, Serialize};
+
+/// Any task can end with one of these, so none of them is among a task's own reports.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub(crate) enum WorkerError {
+    /// The browser starts no worker.
+    NotStarted,
+    /// The site lacks the runtime of nodes in JavaScript, or sends something else in its place.
+    NoRuntime,
+    /// The file is no program that can run.
+    Refused(Refusal),
+    /// An exception, in English.
+    Exception(String),
+}
+
+impl Localise for WorkerError {
+    fn localise(&self) -> Bilingual {
+        match self {
+            WorkerError::NotStarted => word::NO_WORKER.localise(),
+            WorkerError::NoRuntime => told!(
+                "This site cannot run JavaScript: its file {RUNTIME} is missing or damaged. If you built the site, install \
+                 Node.js 20 or newer from nodejs.org, and build it again.",
+                "本站无法运行 JavaScript：文件 {RUNTIME} 缺失或已损坏。如果本站是你构建的，请从 nodejs.org 安装 Node.js 20 或更新的版本，然后重新构建。"
+            ),
+            WorkerError::Refused(refusal) => program::refused(refusal),
+            WorkerError::Exception(reason) => {
+                let reason = reason.trim_end_matches('.');
+                told!("The search stopped: {reason}.", "搜索已停止：{reason}。")
+            }
+        }
+    }
+}
