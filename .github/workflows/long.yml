@@ -27,8 +27,8 @@ jobs:
           - wasm-browser
           - page
           - page-command
-          - page-engines
           - manual
+          - page-engines
           - firefox
           - webkit
           - native-long
@@ -44,20 +44,14 @@ jobs:
           - page-released
           - size
           - bench
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     # A job compiles what its step needs, which takes longer than the step.
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-node@v7
-        with: { node-version: 22, cache: npm }
-      - run: rustup toolchain install --no-self-update
       # The cache of the job `all` in test.yml. One for each job would exceed a repository's quota.
-      - uses: Swatinem/rust-cache@v2
-        with:
-          shared-key: all-${{ hashFiles('tools/xtask/src/tools.rs') }}
-          cache-directories: ~/.cargo/netsplit-tools
-          save-if: false
+      - uses: ./.github/actions/set-up
+        with: { cache: all, save: false }
       - run: sudo apt-get update && sudo apt-get install --yes webkit2gtk-driver xvfb
         if: matrix.step == 'webkit'
       - run: cargo xtask test --long --only ${{ matrix.step }}

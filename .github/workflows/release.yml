@@ -10,7 +10,7 @@ permissions:
 
 jobs:
   check:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v7
       - run: rustup toolchain install --no-self-update
@@ -22,41 +22,55 @@ jobs:
 
   site:
     needs: check
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-node@v7
-        with: { node-version: 22, cache: npm }
-      - run: rustup toolchain install --no-self-update
-      - uses: Swatinem/rust-cache@v2
-        with: { cache-directories: ~/.cargo/netsplit-tools }
+      - uses: ./.github/actions/set-up
+        with: { cache: site }
       # Builds dist/, and checks the very files that are released.
       - run: cargo xtask test --long --only page-released --only size
       - uses: actions/upload-artifact@v7
         with: { name: site, path: dist, if-no-files-found: error }
 
-  command:
+  linux:
     needs: check
-    strategy:
-      matrix:
-        include:
-          # A program for Linux needs a C library at least as new as the one that it was built with. This is the oldest maintained Debian.
-          - { system: linux-x86_64, command: netsplit, runner: ubuntu-latest, container: "rust:1-bookworm" }
-          - { system: macos-arm64, command: netsplit, runner: macos-latest }
-          - { system: windows-x86_64, command: netsplit.exe, runner: windows-latest }
-    runs-on: ${{ matrix.runner }}
-    container: ${{ matrix.container }}
-    env:
-      # Otherwise the command needs VCRUNTIME140.dll, which is no part of Windows.
-      CARGO_TARGET_X86_64_PC_WINDOWS_MSVC_RUSTFLAGS: -C target-feature=+crt-static
+    runs-on: ubuntu-24.04
+    # A program for Linux needs a C library at least as new as the one that it was built with. This is the oldest maintained Debian.
+    container: rust:1-bookworm
     steps:
       - uses: actions/checkout@v7
       - run: rustup toolchain install --no-self-update
-      - uses: Swatinem/rust-cache@v2
-        with: { key: "${{ matrix.system }}" }
       - run: cargo build --release --locked --package netsplit-cli
+      - run: target/release/netsplit run raft/leader-crash --quiet
+      - uses: actions/upload-artifact@v7
+        with: { name: linux-x86_64, path: target/release/netsplit, if-no-files-found: error }
+
+  other-systems:
+    needs: check
+    # A job that fails is red and uploads no command, and the release goes on without that. The steps have time limits,
+    # because at its own limit a job is cancelled, which would stop the release.
+    continue-on-error: true
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { system: macos-arm64, command: netsplit, image: macos-15 }
+          - { system: windows-x86_64, command: netsplit.exe, image: windows-2025 }
+    runs-on: ${{ matrix.image }}
+    steps:
+      - uses: actions/checkout@v7
+      - uses: ./.github/actions/set-up
+        with: { cache: "${{ matrix.image }}", save: false }
+      - run: cargo xtask test --again
+        timeout-minutes: 90
+      - run: cargo build --release --locked --package netsplit-cli
+        timeout-minutes: 90
+        env:
+          # Otherwise the command needs VCRUNTIME140.dll, which is no part of Windows.
+          CARGO_TARGET_X86_64_PC_WINDOWS_MSVC_RUSTFLAGS: -C target-feature=+crt-static
       - run: target/release/${{ matrix.command }} run raft/leader-crash --quiet
         shell: bash
+        timeout-minutes: 5
       - uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.system }}
@@ -64,8 +78,8 @@ jobs:
           if-no-files-found: error
 
   attach:
-    needs: [test, site, command]
-    runs-on: ubuntu-latest
+    needs: [test, site, linux, other-systems]
+    runs-on: ubuntu-24.04
     permissions:
       contents: write
     steps:

@@ -11,33 +11,46 @@ permissions:
   contents: read
 
 jobs:
-  test:
+  linux:
     name: ${{ matrix.name }}
     strategy:
       fail-fast: false
       matrix:
         include:
-          - { name: lint, system: ubuntu-latest, command: lint }
+          - { name: lint, command: lint }
           # The README's command.
-          - { name: linux, system: ubuntu-latest, command: test }
-          - { name: macos, system: macos-latest, command: test }
-          - { name: windows, system: windows-latest, command: test }
-          - { name: all, system: ubuntu-latest, command: test --all --skip native }
-    runs-on: ${{ matrix.system }}
+          - { name: linux, command: test }
+          - { name: all, command: test --all --skip native }
+    runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-node@v7
-        with: { node-version: 22, cache: npm }
-      - run: rustup toolchain install --no-self-update
-      # Compiled dependencies, and the tools that xtask compiles if they are missing.
-      - uses: Swatinem/rust-cache@v2
-        with:
-          shared-key: ${{ matrix.name }}-${{ hashFiles('tools/xtask/src/tools.rs') }}
-          cache-directories: ~/.cargo/netsplit-tools
+      - uses: ./.github/actions/set-up
+        with: { cache: "${{ matrix.name }}" }
       - run: cargo xtask ${{ matrix.command }} --again
       - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: logs-${{ matrix.name }}
+          path: target/xtask/*.log
+
+  other-systems:
+    name: ${{ matrix.image }}
+    # A release tests them in the jobs that build their commands, so that a failure holds back only that command.
+    if: github.ref_type != 'tag'
+    strategy:
+      fail-fast: false
+      matrix:
+        image: [macos-15, windows-2025]
+    runs-on: ${{ matrix.image }}
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v7
+      - uses: ./.github/actions/set-up
+        with: { cache: "${{ matrix.image }}" }
+      - run: cargo xtask test --again
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: logs-${{ matrix.image }}
           path: target/xtask/*.log

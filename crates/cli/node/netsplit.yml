@@ -1,7 +1,7 @@
 # Runs `cargo test`. The first run also builds the command `netsplit` from its source, and later runs take it from a cache.
 # In the repository's settings, under "Secrets and variables" and "Actions", add:
 #   the variable NETSPLIT_REPOSITORY  the repository with Netsplit's source, as OWNER/NAME
-#   the variable NETSPLIT_REF         a commit or branch of version {version}, unless that repository has the tag v{version}
+#   the variable NETSPLIT_REF         a commit, tag or branch there whose Cargo.toml has the version {version}
 #   the secret NETSPLIT_TOKEN         a token that can read it, if it is private
 name: Netsplit
 
@@ -18,27 +18,27 @@ env:
 
 jobs:
   test:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     steps:
       - name: Check that Netsplit's source is named
-        if: vars.NETSPLIT_REPOSITORY == ''
+        if: vars.NETSPLIT_REPOSITORY == '' || vars.NETSPLIT_REF == ''
         run: |
-          echo "::error::The test needs Netsplit $NETSPLIT_VERSION. Set the variable NETSPLIT_REPOSITORY to the repository" \
-            "with its source, as OWNER/NAME, under Settings > Secrets and variables > Actions > Variables."
+          echo "::error::The test needs Netsplit $NETSPLIT_VERSION. Under Settings > Secrets and variables > Actions > Variables," \
+            "set NETSPLIT_REPOSITORY to the repository with its source, as OWNER/NAME, and NETSPLIT_REF to a commit of that version."
           exit 1
       - id: source
         uses: actions/checkout@v7
         with:
           repository: ${{ vars.NETSPLIT_REPOSITORY }}
-          ref: ${{ vars.NETSPLIT_REF || format('v{0}', env.NETSPLIT_VERSION) }}
+          ref: ${{ vars.NETSPLIT_REF }}
           token: ${{ secrets.NETSPLIT_TOKEN || github.token }}
           persist-credentials: false
           path: netsplit
       - name: Say why the source may be missing
         if: failure() && steps.source.outcome == 'failure'
         run: |
-          echo "::error::Cannot get Netsplit's source. Check the variable NETSPLIT_REPOSITORY. If that repository lacks the tag" \
-            "v$NETSPLIT_VERSION, set the variable NETSPLIT_REF to a commit. If it is private, set the secret NETSPLIT_TOKEN."
+          echo "::error::Cannot get Netsplit's source. Check the variables NETSPLIT_REPOSITORY and NETSPLIT_REF." \
+            "If that repository is private, set the secret NETSPLIT_TOKEN."
           exit 1
       # Restoring and saving are separate, so that the command is also kept if the test fails.
       - id: cache

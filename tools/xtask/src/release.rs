@@ -10,9 +10,10 @@ use crate::publish::{publish, rank};
 use crate::{Failure, folders, package, report};
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
-/// The systems that release.yml builds the command for, and its file there.
-const SYSTEMS: [(&str, &str); 3] =
-    [("linux-x86_64", "netsplit"), ("macos-arm64", "netsplit"), ("windows-x86_64", "netsplit.exe")];
+/// The system whose command every release has, and that command's file.
+const LINUX: (&str, &str) = ("linux-x86_64", "netsplit");
+/// A release has the commands of these systems if their jobs in release.yml have passed.
+const OTHER_SYSTEMS: [(&str, &str); 2] = [("macos-arm64", "netsplit"), ("windows-x86_64", "netsplit.exe")];
 /// `netsplit-site-NAME.zip` holds the folder `netsplit-site-NAME`.
 const SITE: &str = "netsplit-site-";
 
@@ -44,21 +45,27 @@ fn check(tag: &str) -> Result<(), Failure> {
     Err(format!("the tag is {tag}, but Cargo.toml says {VERSION}: change the version, or tag the commit v{VERSION}"))
 }
 
-/// Creates the release of `tag`, with the site and a command for each system. `built` has them in `site/` and `SYSTEM/`.
+/// Creates the release of `tag`, with the site and the commands. `built` has them in `site/` and `SYSTEM/`.
 fn attach(root: &Path, work: &Path, tag: &str, built: &Path, run: Run<'_>) -> Result<(), Failure> {
     check(tag)?;
     let site = format!("{SITE}{VERSION}");
     folders::copy(&built.join("site"), &work.join(&site))?;
     let mut files = vec![zip(work, &site, run)?];
-    for (system, command) in SYSTEMS {
+    let (others, missing): (Vec<_>, Vec<_>) =
+        OTHER_SYSTEMS.into_iter().partition(|(system, command)| built.join(system).join(command).is_file());
+    for (system, command) in [LINUX].into_iter().chain(others) {
         let name = format!("netsplit-{VERSION}-{system}");
         package::write(root, &built.join(system).join(command), &built.join("site"), &work.join(&name))?;
         files.push(zip(work, &name, run)?);
     }
     let title = format!("Netsplit {VERSION}");
-    let notes = "Unpack the file for your system, and run `netsplit serve` or `netsplit help` there. \
-                 The file of the site works on any web server.";
-    let mut create = vec!["gh", "release", "create", tag, "--verify-tag", "--title", &title, "--notes", notes];
+    let mut notes = "Unpack the file for your system, and run `netsplit serve` or `netsplit help` there. \
+                     The file of the site works on any web server."
+        .to_owned();
+    for (system, _) in missing {
+        notes += &format!(" There is no file for {system}, because its tests or its build failed.");
+    }
+    let mut create = vec!["gh", "release", "create", tag, "--verify-tag", "--title", &title, "--notes", &notes];
     create.extend(files.iter().map(String::as_str));
     run(root, &create).map(drop)
 }
@@ -119,7 +126,8 @@ mod tests {
         fn run(&self, folder: &Path, words: &[&str]) -> Result<String, Failure> {
             match words {
                 ["gh", "release", "list", ..] => return Ok(entries(&self.path("github"))?.join("\n")),
-                ["gh", "release", "create", tag, _, _, _, _, _, files @ ..] => {
+                ["gh", "release", "create", tag, _, _, _, _, notes, files @ ..] => {
+                    folders::write(&self.path("notes"), notes)?;
                     files.iter().try_for_each(|file| self.attach(tag, file))?;
                 }
                 ["gh", "release", "download", tag, _, to, _] => {
@@ -158,11 +166,10 @@ mod tests {
     #[test]
     fn a_release_has_the_site_and_each_command_with_the_site_beside_it() {
         let mock = Mock::new("release");
-        assert!(mock.release(&SYSTEMS[..2]).unwrap_err().contains("netsplit.exe"));
-        assert!(!mock.path("github").exists(), "nothing is released while a command is missing");
-        mock.release(&SYSTEMS).unwrap();
+        mock.release(&[LINUX, OTHER_SYSTEMS[0], OTHER_SYSTEMS[1]]).unwrap();
         let release = mock.path("github").join(format!("v{VERSION}"));
         assert_eq!(entries(&release).unwrap().len(), 4);
+        assert!(!folders::read(&mock.path("notes")).unwrap().contains("no file"));
         let name = format!("netsplit-{VERSION}-windows-x86_64");
         let unpacked = release.join(format!("{name}.zip/{name}"));
         assert_eq!(entries(&unpacked).unwrap(), ["LICENSE-APACHE", "LICENSE-MIT", "netsplit.exe", "site"]);
@@ -170,11 +177,25 @@ mod tests {
     }
 
     #[test]
+    fn a_release_needs_only_the_command_for_linux_and_names_those_that_it_lacks() {
+        let mock = Mock::new("without-linux");
+        assert!(mock.release(&OTHER_SYSTEMS).unwrap_err().contains("linux-x86_64"));
+        assert!(!mock.path("github").exists());
+
+        let mock = Mock::new("only-linux");
+        mock.release(&[LINUX]).unwrap();
+        let files = entries(&mock.path("github").join(format!("v{VERSION}"))).unwrap();
+        assert_eq!(files, [format!("netsplit-{VERSION}-linux-x86_64.zip"), format!("{SITE}{VERSION}.zip")]);
+        let notes = folders::read(&mock.path("notes")).unwrap();
+        assert!(notes.contains("no file for macos-arm64") && notes.contains("no file for windows-x86_64"));
+    }
+
+    #[test]
     fn pages_gets_every_release() {
         let mock = Mock::new("pages");
         build(&mock.path(&format!("github/v0.0.9/{SITE}0.0.9.zip/{SITE}0.0.9")), "earlier");
         folders::empty(&mock.path("github/nightly")).unwrap();
-        mock.release(&SYSTEMS).unwrap();
+        mock.release(&[LINUX]).unwrap();
         assert_eq!(mock.pages().unwrap(), ["0.0.9", VERSION]);
         assert!(mock.path("site/today.wasm").exists());
         folders::empty(&mock.path("github/v0.0.9")).unwrap();
@@ -184,7 +205,8 @@ mod tests {
     #[test]
     fn the_workflow_builds_the_command_for_each_system() {
         let workflow = folders::read(&root().join(".github/workflows/release.yml")).unwrap();
-        for (system, command) in SYSTEMS {
+        assert!(workflow.contains(&format!("name: {}, path: target/release/{},", LINUX.0, LINUX.1)));
+        for (system, command) in OTHER_SYSTEMS {
             assert!(workflow.contains(&format!("system: {system}, command: {command},")), "{system}");
         }
     }

@@ -2,7 +2,8 @@
 //! in Cargo's home, where every checkout finds it, prebuilt where that is possible.
 
 use std::fs;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
+use std::process::Command;
 
 use crate::installer::{first_line_of, install_by};
 use crate::project::{Project, in_ci};
@@ -55,20 +56,26 @@ pub const TRUNK: Tool = Tool {
 /// The newest that the compiler in rust-toolchain.toml builds.
 pub const TRUNK_VERSION: &str = "0.21.14";
 
-/// A tool that few steps use. Only CI needs it, and installs it, from conda-forge.
+/// A tool that few steps use. Only CI needs it, and installs it: from conda-forge, or else as its makers advise.
 pub struct Extra {
     what: &'static str,
     /// Its name and version in conda-forge.
     package: (&'static str, &'static str),
     /// For `conda create`.
     flags: &'static [&'static str],
+    /// Nothing if only the system or conda can install it.
+    without_conda: Option<Installer>,
     is_there: fn(&Project) -> bool,
 }
+
+/// A command that installs a version of a tool into `bin` of a folder.
+type Installer = fn(&Project, &str, &Path) -> Command;
 
 pub const GO: Extra = Extra {
     what: "Go 1.21 or newer",
     package: ("go-nocgo", "1.26.3"),
     flags: &[],
+    without_conda: None,
     is_there: |project| first_line_of(project, "go", &["env", "GOVERSION"]).is_some_and(|line| builds_for_wasi(&line)),
 };
 pub const RUFF: Extra = Extra {
@@ -76,18 +83,34 @@ pub const RUFF: Extra = Extra {
     package: ("ruff", "0.16.9"),
     // It runs without the Python that its package asks for, which would hide the machine's own.
     flags: &["--no-deps"],
+    without_conda: Some(|project, version, folder| {
+        let mut pip = project.command("python3", &["-m", "pip", "install", &format!("ruff=={version}"), "--target"]);
+        pip.arg(folder);
+        pip
+    }),
     is_there: |project| project.which("ruff").is_some(),
 };
 pub const WASM_PACK: Extra = Extra {
     what: "wasm-pack",
     package: ("wasm-pack", "0.14.0"),
     flags: &[],
+    without_conda: Some(|project, version, folder| {
+        let mut cargo = project.command("cargo", &["install", "--debug", &format!("wasm-pack@{version}"), "--root"]);
+        cargo.arg(folder);
+        cargo
+    }),
     is_there: |project| project.which("wasm-pack").is_some(),
 };
 pub const ACTIONLINT: Extra = Extra {
     what: "actionlint",
     package: ("actionlint", "1.7.12"),
     flags: &[],
+    without_conda: Some(|project, version, folder| {
+        let module = format!("github.com/rhysd/actionlint/cmd/actionlint@v{version}");
+        let mut go = project.command("go", &["install", &module]);
+        go.env("GOBIN", folder.join("bin"));
+        go
+    }),
     is_there: |project| project.which("actionlint").is_some(),
 };
 
@@ -115,11 +138,14 @@ pub fn folders(project: &Project) -> Vec<PathBuf> {
 
 /// Looks for `extra`. In CI, it installs it if it is missing.
 pub fn ensure_extra(project: &Project, extra: &Extra) -> Result<(), Failure> {
-    if !(extra.is_there)(project)
-        && in_ci()
-        && let Some(conda) = CONDAS.iter().find(|conda| project.which(conda).is_some())
-    {
-        from_conda_forge(project, conda, extra.package, extra.flags)?;
+    if !(extra.is_there)(project) && in_ci() {
+        let (name, version) = extra.package;
+        if let Some(conda) = find_conda(project) {
+            from_conda_forge(project, conda, extra.package, extra.flags)?;
+        } else if let Some(installer) = extra.without_conda {
+            let command = installer(project, version, &project.tool(name, version));
+            install_by(project, &format!("{name} {version}"), command)?;
+        }
     }
     if !(extra.is_there)(project) {
         return Err(format!("{} is not here (conda-forge has it as {})", extra.what, extra.package.0));
@@ -141,7 +167,7 @@ pub fn ensure(project: &Project, tool: &Tool, version: &str) -> Result<(), Failu
         }
     }
     if tool.in_conda_forge
-        && let Some(conda) = CONDAS.iter().find(|conda| project.which(conda).is_some())
+        && let Some(conda) = find_conda(project)
     {
         match from_conda_forge(project, conda, (tool.krate, version), &[]) {
             Ok(()) if is_there(project, tool, version) => return Ok(()),
@@ -176,6 +202,10 @@ fn prebuilt(project: &Project, tool: &Tool, version: &str) -> Result<(), Failure
     command.arg("--root").arg(project.tool(tool.krate, version)).arg(format!("{}@{version}", tool.krate));
     command.env("BINSTALL_DISABLE_TELEMETRY", "true");
     install_by(project, &format!("{} {version}, prebuilt", tool.krate), command)
+}
+
+fn find_conda(project: &Project) -> Option<&'static str> {
+    CONDAS.iter().copied().find(|conda| project.which(conda).is_some())
 }
 
 fn from_conda_forge(project: &Project, conda: &str, package: (&str, &str), flags: &[&str]) -> Result<(), Failure> {

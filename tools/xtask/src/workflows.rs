@@ -14,6 +14,12 @@ pub fn lint(project: &Project) -> Result<String, Failure> {
     let example = project.log("searching").with_extension("yml");
     folders::write(&example, block.ok_or(format!("{EXAMPLE} has no workflow"))?.0)?;
     let ours: Vec<_> = entries(&project.root.join(FOLDER))?.iter().map(|name| format!("{FOLDER}/{name}")).collect();
+    let all = ours.iter().map(String::as_str).chain(TEMPLATES).map(|name| project.root.join(name));
+    for path in all.chain([example.clone()]) {
+        if folders::read(&path)?.contains("-latest") {
+            return Err(format!("{} must name its image: `-latest` changes, and tools come and go", path.display()));
+        }
+    }
     let ended = project.command("actionlint", &["-no-color"]).args(&ours).args(TEMPLATES).arg(example).output();
     let ended = ended.map_err(|error| format!("cannot run actionlint: {error}"))?;
     if ended.status.success() {
