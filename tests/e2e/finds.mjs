@@ -35,6 +35,9 @@ const SAMPLE = [
   "partitions/wrong-gives-up.mjs",
 ];
 
+/** A solution that fails for one of these reasons only costs too much. Its run holds, and has no story. */
+const COSTS = ["messages", "latency", "maximum latency"];
+
 const namesSolutions = process.execArgv.some((option) => /^--test-name-pattern=.*wrong-/.test(option));
 
 const LONGER_TIMERS = `for (const name of ["setTimeout", "setInterval"]) {
@@ -94,8 +97,8 @@ for (const name of namesSolutions ? all : SAMPLE) {
     edits.push(...results);
     if (results.length > 0) assertRightSolutionHolds(lab, grade);
     assertShort(lab, solution, grade);
-    const story = storyOf(grade.link);
-    if (story) assert.deepEqual(brokenRules(grade.link, story), []);
+    if (COSTS.includes(solution.word)) assert.equal(storyOf(grade.link), null);
+    else assert.deepEqual(brokenRules(grade.link), []);
   });
 }
 

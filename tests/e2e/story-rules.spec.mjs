@@ -12,6 +12,7 @@ import { brokenRules, storyOf } from "./stories/rules.mjs";
 const { protocols } = JSON.parse(netsplit("list", "--json"));
 const GALLERY = protocols.flatMap(({ scenarios }) => scenarios.map(({ name }) => name));
 const MUTANTS = text(ROOT, "tools/xtask/mutants/counted.tsv").trim().split("\n");
+const WITH_STORY = ["raft/figure-8-rule-off", "abd/no-write-back", "primary-backup/replica-lag"];
 const FORGETS_VOTE = "raft-log, disk voted_for";
 
 /** A failing run for a row of counted.tsv. The row has a link if the failure is hard to find. */
@@ -34,10 +35,13 @@ function refuses(link, complaint, doctor) {
   assert.match(brokenRules(link, story).join("\n"), complaint);
 }
 
-for (const name of sample(GALLERY, "raft/figure-8-rule-off", "two-phase-commit/vote-not-forced", "primary-backup/replica-lag")) {
-  test(`if ${name} fails, its story keeps the rules`, () => {
+const fails = (name) => netsplit("run", "--quiet", name).includes("verdict: fails");
+
+for (const name of sample(GALLERY, ...WITH_STORY)) {
+  test(`if ${name} fails, it has a story that keeps the rules`, () => {
     const story = storyOf(name);
     if (story) assert.deepEqual(brokenRules(name, story), []);
+    else assert.ok(!WITH_STORY.includes(name) && !fails(name), "it has no story");
   });
 }
 

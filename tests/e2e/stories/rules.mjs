@@ -200,6 +200,7 @@ export function storyOf(link) {
 
 /** All that breaks a rule in the story of a failing run. */
 export function brokenRules(link, story = storyOf(link)) {
+  if (!story) return ["the run has no story"];
   const run = new Run(link);
   return RULES.flatMap((rule, index) => [...rule(story, run)].map((what) => `rule ${index + 1}: ${what}`));
 }

@@ -6,11 +6,11 @@ use netsplit_common::picture::mention;
 use netsplit_sim::card::words;
 use netsplit_sim::{Bilingual, NodeId, told};
 
-/// `#2 c1`, as on the cards.
+/// `(2, c1)`, as in the evidence of the invariants. In a story, the cards' `#2` would read as the number of an event.
 fn tag(tag: Tag) -> String {
     match tag.writer {
-        Some(writer) => format!("#{} {}", tag.number, mention(writer)),
-        None => format!("#{}", tag.number),
+        Some(writer) => format!("({}, {})", tag.number, mention(writer)),
+        None => tag.number.to_string(),
     }
 }
 
