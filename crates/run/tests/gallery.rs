@@ -1,9 +1,9 @@
-//! The gallery: every scenario can be read and played, is told in both languages, and shows what it promises.
+//! The gallery: every scenario can be read and is told in both languages. crates/study/tests/gallery.rs checks their runs.
 
 use netsplit_protocols::label;
 use netsplit_run::{Expectation, Progress, Scenario, Session, catalogue, file, gallery, open};
 use netsplit_sim::trace::{Fate, What};
-use netsplit_sim::{Condition, Intervention, InterventionKind, Latency, NodeId, Span, Time};
+use netsplit_sim::{Condition, InterventionKind, Latency, NodeId, Span, Time};
 use std::collections::BTreeSet;
 
 fn played(name: &str) -> Box<dyn Session> {
@@ -11,28 +11,6 @@ fn played(name: &str) -> Box<dyn Session> {
     let until = session.scenario().until;
     while session.advance(until, u32::MAX) == Progress::Violated {}
     session
-}
-
-#[test]
-fn every_scenario_shows_what_it_promises() {
-    for entry in gallery::entries() {
-        let name = entry.full_name();
-        let session = played(&name);
-        // The first version of an exercise does not do yet what is expected.
-        let finished = session.scenario().exam().is_none();
-        for outcome in session.expectations().iter().filter(|_| finished) {
-            assert_eq!(outcome.met, Some(true), "{name}: {}", outcome.text);
-        }
-        let Scenario { bugs, timeline, expect, .. } = session.scenario();
-        let lied_to = timeline.iter().any(|planned| matches!(planned.what, Intervention::Turn(..)));
-        let promises = |name: &str| expect.contains(&Expectation::Violated(name.to_owned()));
-        let promised = session.violations().iter().any(|violation| promises(violation.invariant));
-        for violation in session.violations() {
-            // Beyond what a protocol is built for (a bound on drift, a number of liars) a scenario says what breaks.
-            let reason = !bugs.is_empty() || promises(violation.invariant) || lied_to && promised;
-            assert!(reason, "{name} violates {} without a bug, and does not say so", violation.invariant);
-        }
-    }
 }
 
 /// Whether a message was lost or late, or a node was down or lied. A `drop` or a `delay` that misses its message does not count.
@@ -107,9 +85,10 @@ fn every_label_at_a_node_has_chinese_words() {
 
 #[test]
 fn every_bug_is_shown_by_a_scenario_that_promises_its_violation() {
+    let scenarios = Vec::from_iter(gallery::entries().map(|entry| entry.scenario().expect("a scenario")));
     for about in catalogue::protocols() {
         for bug in about.bugs {
-            let shown = gallery::entries().filter_map(|entry| entry.scenario().ok()).any(|scenario| {
+            let shown = scenarios.iter().any(|scenario| {
                 scenario.protocol == about.name
                     && scenario.bugs == [bug.name]
                     && scenario.expect.iter().any(|expected| match expected {

@@ -3,6 +3,7 @@
 //! [`recorded`](netsplit_run::Session::recorded).
 
 mod assumptions;
+mod best_scenarios;
 mod bodies;
 mod bug_rules;
 pub mod compare;
@@ -74,6 +75,11 @@ pub mod internal {
     pub use crate::why::value::{Printer, at as part_at, path_text};
     pub use crate::why::writes::{last_change, variables_after};
     pub use netsplit_check::causal::CONVERGENCE as CAUSAL_CONVERGENCE;
+
+    /// The scenarios that the gallery shows first.
+    pub mod best_scenarios {
+        pub use crate::best_scenarios::{after, has_notes, of, with_first};
+    }
 
     /// A run as steps that keep their meaning when its code changes.
     pub mod steps {

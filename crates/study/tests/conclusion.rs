@@ -4,7 +4,6 @@ use netsplit_run::{Progress, Scenario, Session, file, gallery, open};
 use netsplit_sim::{EventId, Intervention, NodeId, Span, Time};
 use netsplit_study::flaws::{DEADLOCK, Flaw, binding_promise};
 use netsplit_study::internal::{Conclusion, FlawKind};
-use netsplit_study::why::Failure;
 
 fn played(scenario: Scenario) -> Box<dyn Session> {
     let until = scenario.until;
@@ -15,28 +14,6 @@ fn played(scenario: Scenario) -> Box<dyn Session> {
 
 fn verdict(name: &str) -> String {
     Conclusion::of(&*played(gallery::find(name).expect(name))).to_string()
-}
-
-#[test]
-fn every_scenario_with_a_bug_fails_as_it_expects_and_the_failure_can_be_explained() {
-    let mut count = 0;
-    for entry in gallery::entries() {
-        let (name, scenario) = (entry.full_name(), entry.scenario().expect("a scenario"));
-        if scenario.bugs.is_empty() {
-            continue;
-        }
-        let session = played(scenario);
-        let conclusion = Conclusion::of(&*session);
-        assert_eq!((conclusion.holds(), conclusion.is_well()), (Some(false), false), "{name}: {conclusion}");
-        assert!(conclusion.to_string().starts_with("fails, as the scenario expects: "), "{name}: {conclusion}");
-        let failure = conclusion.failure_name().and_then(|name| Failure::named(&*session, name));
-        assert!(failure.is_some(), "{name}: {conclusion}");
-        // The page brings its own verdict on the promise.
-        let promise = binding_promise(&*session).and_then(|level| session.judged(level));
-        assert_eq!(Conclusion::with_promise(&*session, promise.as_ref()), conclusion, "{name}");
-        count += 1;
-    }
-    assert!(count > 100, "only {count} scenarios have a bug");
 }
 
 #[test]

@@ -1,5 +1,5 @@
 //! What every scenario of the gallery comes to, and how two short runs of each protocol are told, held against files.
-//! `NETSPLIT_BLESS=1 cargo test -p netsplit-study-tests golden` writes them anew, to be read as a diff:
+//! `NETSPLIT_BLESS=1 cargo test -p netsplit-study-tests gallery::` writes them anew, to be read as a diff:
 //!
 //! - `runs.txt`: a line for each scenario, with its events, its hash, and its verdicts;
 //! - `transcripts/`: for each protocol its calm scenario and its shortest one, not counting the intro, told event by event.
@@ -13,64 +13,33 @@ use std::path::PathBuf;
 /// As many lines as somebody reads in a diff.
 const LONGEST: usize = 80;
 
-#[test]
-fn runs_come_to_what_they_did_before() {
-    let mut runs = String::new();
-    let mut lengths: BTreeMap<&str, Vec<(u32, String)>> = BTreeMap::new();
-    for entry in gallery::entries() {
-        let name = entry.full_name();
-        let mut session = begin(&name);
-        let until = session.scenario().until;
-        play(&mut *session, until, u32::MAX);
-        runs.push_str(&format!("{name}: {}\n", verdicts(&*session)));
-        if !netsplit_run::internal::is_intro(session.scenario()) {
-            lengths.entry(entry.about.name).or_default().push((session.cursor().events, name));
-        }
-    }
-    let mut files = BTreeMap::from([("runs.txt".to_owned(), runs)]);
-    for lengths in lengths.values() {
-        let [first, others @ ..] = lengths.as_slice() else { continue };
-        for (_, name) in std::iter::once(first).chain(others.iter().min()) {
-            files.insert(format!("transcripts/{}.txt", name.replace('/', "-")), told(name));
-        }
-    }
-    hold(&files);
+/// What gallery.rs has played so far.
+#[derive(Default)]
+pub struct GoldenFiles {
+    runs: String,
+    /// The events and the name of each protocol's scenarios, without its intro.
+    lengths: BTreeMap<&'static str, Vec<(u32, String)>>,
 }
 
-/// The page shows evidence and notes in its own language.
-#[test]
-fn evidence_and_notes_are_told_in_chinese_too() {
-    const LOOKS: u64 = 40;
-    let is_chinese = |text: &str| text.chars().any(|sign| ('\u{4e00}'..='\u{9fff}').contains(&sign));
-    let mut violations = 0;
-    for entry in gallery::entries() {
-        let name = entry.full_name();
-        let mut session = begin(&name);
-        if session.scenario().script().is_some() {
-            continue; // It speaks in its author's words.
+impl GoldenFiles {
+    /// Takes a run that has ended.
+    pub fn add(&mut self, name: &str, session: &dyn Session) {
+        self.runs.push_str(&format!("{name}: {}\n", verdicts(session)));
+        if !netsplit_run::internal::is_intro(session.scenario()) {
+            self.lengths.entry(session.about().name).or_default().push((session.cursor().events, name.to_owned()));
         }
-        // A script's note lists variables by their names in the code.
-        let is_script = netsplit_run::script::design(session.scenario()).is_some();
-        let until = session.scenario().until;
-        let holds = |en: &str, zh: &str| {
-            assert!(is_chinese(zh) || !en.contains(char::is_alphabetic), "{name}: {en:?} is {zh:?} in Chinese");
-        };
-        for look in 1..=LOOKS {
-            play(&mut *session, Time(until.0 * look / LOOKS), u32::MAX);
-            for face in session.nodes().into_iter().filter_map(|node| node.face).filter(|_| !is_script) {
-                holds(&face.note.unwrap_or_default(), &face.note_zh.unwrap_or_default());
+    }
+
+    pub fn compare(self) {
+        let mut files = BTreeMap::from([("runs.txt".to_owned(), self.runs)]);
+        for lengths in self.lengths.values() {
+            let [first, others @ ..] = lengths.as_slice() else { continue };
+            for (_, name) in std::iter::once(first).chain(others.iter().min()) {
+                files.insert(format!("transcripts/{}.txt", name.replace('/', "-")), told(name));
             }
         }
-        for piece in session.violations().iter().flat_map(|violation| &violation.evidence) {
-            holds(&piece.text, &piece.zh);
-        }
-        for expected in &session.scenario().expect {
-            let text = netsplit_run::internal::expectation_text(expected, session.about().roles);
-            holds(&text.en, &text.zh);
-        }
-        violations += session.violations().len();
+        hold(&files);
     }
-    assert!(violations > 50, "only {violations} violations were looked at");
 }
 
 fn begin(name: &str) -> Box<dyn Session> {

@@ -1,5 +1,6 @@
 //! What is asked of runs.
 
+mod best_scenarios;
 mod bodies;
 mod branches;
 mod by_hand;
@@ -10,6 +11,7 @@ mod current_request;
 mod drawing;
 mod explanations;
 mod find;
+mod gallery;
 mod golden;
 mod grids;
 mod labels;

@@ -10,22 +10,6 @@ use netsplit_sim::{EventId, Intervention, NodeId};
 use netsplit_study::internal::{breaches, deciding_conditions, narrate};
 use netsplit_study::picture::internal::{PictureHistory, of_kind, opening};
 
-/// The protocols in Rust that lessons and puzzles use.
-const TAUGHT: [&str; 13] = [
-    "abd",
-    "causal-broadcast",
-    "chandy-lamport",
-    "failure-detector",
-    "gossip",
-    "paxos",
-    "pbft",
-    "quorum-kv",
-    "raft",
-    "raft-kv",
-    "reliable-link",
-    "two-phase-commit",
-    "vector-clock",
-];
 /// How many events of a scenario are read.
 const EVENTS: u32 = 3_000;
 
@@ -59,29 +43,6 @@ fn says(lines: &[String], wanted: &[&str]) {
     for line in wanted {
         assert!(lines.iter().any(|it| it == line), "{line:?} is not in {lines:#?}");
     }
-}
-
-#[test]
-fn no_delivery_is_silent_in_the_protocols_that_we_teach() {
-    let mut silent = std::collections::BTreeSet::new();
-    let mut with_a_cause = 0;
-    for entry in gallery::entries().filter(|entry| TAUGHT.contains(&entry.about.name)) {
-        let name = entry.full_name();
-        let session = of_gallery(&name);
-        for (event, row) in session.trace().events() {
-            let What::Deliver(message) = row.what else { continue };
-            let Some(told) = told(&*session, event.0) else {
-                silent.insert((name.clone(), session.trace().message(message).map(|it| it.tag.name)));
-                continue;
-            };
-            let sentence = told.sentence();
-            assert!(told.is_complete && !sentence.en.contains(['?', '\u{fffc}']), "{name}: {sentence:?}");
-            assert!(!sentence.en.ends_with(['.', ' ']) && !sentence.zh.is_ascii(), "{name}: {sentence:?}");
-            with_a_cause += usize::from(told.cause.is_some());
-        }
-    }
-    assert!(silent.is_empty(), "{silent:#?}");
-    assert!(with_a_cause > 1_000, "only {with_a_cause} deliveries have a cause");
 }
 
 #[test]

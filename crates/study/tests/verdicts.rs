@@ -111,24 +111,3 @@ fn a_primary_copy_is_linearizable_whatever_happens_and_waiting_for_one_home_is_n
     let refuted = |seed| of_seed(&one, seed) == Some(false);
     assert!((0..100).any(refuted));
 }
-
-#[test]
-fn a_summary_that_skips_implied_models_agrees_with_judging_each() {
-    let mut outcomes = std::collections::BTreeSet::new();
-    for entry in netsplit_run::gallery::entries() {
-        let name = entry.full_name();
-        if !name.starts_with("quorum-kv/") {
-            continue;
-        }
-        let mut session = file::open(entry.text).unwrap();
-        let until = session.scenario().until;
-        while session.advance(until, u32::MAX) == netsplit_run::Progress::Violated {}
-        let lines = netsplit_study::transcript::summary(&*session).history;
-        judge(session.about(), &session.history(), JUDGED_WITHIN, |judged| {
-            let holds = lines.iter().any(|line| line == judged.level.name());
-            assert_eq!(holds, judged.holds() == Some(true), "{name}: {lines:?}");
-            outcomes.insert(holds);
-        });
-    }
-    assert_eq!(outcomes.len(), 2, "some models hold, and some do not");
-}

@@ -16,7 +16,7 @@ use crate::draw::{Glance, Thing};
 use netsplit_scenario::Selection;
 use netsplit_sim::MsgId;
 use netsplit_sim::card::{Content, Item, words};
-use netsplit_study::picture;
+use netsplit_study::picture::{self, internal::diagram::is_client};
 use netsplit_text::internal::{CollectMap, SharedSort};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -282,8 +282,7 @@ fn is_chosen(glance: &Glance, spot: &Spot) -> bool {
 /// Whether it answers a client in a lesson whose text does not name its type. That name would mean nothing to the reader.
 fn is_plain_answer(glance: &Glance, spot: &Spot) -> bool {
     let Some(step) = &glance.now.step else { return false };
-    let receiver = glance.session.about().parts.get(glance.session.parts()[spot.name.to.index()]);
-    !step.names_type(spot.tag.name) && receiver.is_some_and(|part| part.name == "client")
+    !step.names_type(spot.tag.name) && is_client(glance.session, spot.name.to)
 }
 
 impl Pill {

@@ -7,7 +7,8 @@ use crate::project::Project;
 use crate::{Failure, bugs, builds, report};
 
 /// Parts of the names of the tests that write their files when NETSPLIT_BLESS is set.
-const TESTS: [&str; 5] = ["every_line_is_exercised", "golden::", "old_links::", "parity::", "the_manuals_reference"];
+const TESTS: [&str; 5] =
+    ["every_line_is_exercised", "gallery::one_run", "old_links::", "parity::", "the_manuals_reference"];
 
 pub fn bless(project: &Project) -> Result<ExitCode, Failure> {
     report::heading("writing the recorded results");

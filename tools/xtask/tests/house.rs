@@ -83,12 +83,20 @@ fn the_rules_see_the_code_after_an_item_for_tests() {
     }
 }
 
-/// Whether code speaks of a protocol: imports it, or spells its name as files and links do.
+/// Whether code speaks of a protocol: imports it, spells its name as files and links do, or begins a row of a table with it.
 fn names_protocol(code: &str, folder: &str) -> bool {
     let name = folder.replace('_', "-");
-    [format!("\"{name}\""), format!("\"{name}/"), format!("protocols::{folder}")]
-        .iter()
-        .any(|spelt| code.contains(spelt))
+    // rustfmt indents code, so a name at the start of a line is inside a text.
+    let ends = ['"', '/', ':', ' ', '\t', '\n'];
+    let begins_row = ends.iter().any(|end| code.contains(&format!("\n{name}{end}")));
+    let spellings = [format!("\"{name}\""), format!("\"{name}/"), format!("protocols::{folder}")];
+    begins_row || spellings.iter().any(|spelt| code.contains(spelt))
+}
+
+#[test]
+fn a_table_in_a_text_names_its_protocols() {
+    let table = "const BEST: &str = \"\nraft-kv: intro\npaxos/duel\n\";";
+    assert_eq!(["raft_kv", "paxos", "raft"].map(|name| names_protocol(table, name)), [true, true, false]);
 }
 
 /// A rule that no test exercises may be broken, or never run, and nobody would know. Each protocol's test file holds a
@@ -142,6 +150,7 @@ fn no_library_has_tests_that_its_manifest_switches_off() {
             let has_example = fences.step_by(2).any(|opening| opening.ends_with("```"));
             assert!(!(is_off("doctest") && has_example), "the example in {file} never runs");
         }
+        assert_eq!(is_off("bench"), is_off("test"), "without `bench = false`, Clippy checks {package} twice");
         found += usize::from(is_off("test"));
     }
     assert!(found > 3, "only {found} such libraries are found");
@@ -230,14 +239,18 @@ fn dependencies_point_one_way() {
 /// new one appears everywhere without a line of theirs.
 #[test]
 fn engine_page_and_command_line_name_no_protocol() {
-    let names: Vec<_> = protocols().into_keys().collect();
-    assert!(names.iter().any(|name| name == "raft") && names.iter().any(|name| name == "ping"));
+    let scripts = fs::read_dir(root().join("crates/script/src/systems")).expect("the systems").flatten();
+    let scripts = scripts.filter(|entry| entry.path().is_dir()).map(|entry| entry.file_name().display().to_string());
+    let names: Vec<_> = protocols().into_keys().chain(scripts).collect();
+    assert!(["raft", "ping", "chord"].iter().all(|known| names.iter().any(|name| name == known)));
+    // An option of `fetch`, and an exercise.
+    let other_meanings = [("src/app/browser/site_files.rs", "cache"), ("src/parity.rs", "mutual_exclusion")];
     for folder in
         ["crates/sim/src", "crates/query/src", "crates/explore/src", "crates/exchange/src", "crates/cli/src", "src"]
     {
         for (file, text) in sources(folder) {
             let code = code(&text);
-            for name in &names {
+            for name in names.iter().filter(|name| !other_meanings.contains(&(file.as_str(), name.as_str()))) {
                 assert!(!names_protocol(&code, name), "{file} names {name}");
             }
         }

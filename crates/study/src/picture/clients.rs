@@ -1,9 +1,9 @@
 //! The clients of a program's test. There can be a hundred, so the picture lists those that matter and counts the others.
 
+use super::diagram::is_client;
 use super::{Request, current_request, recording, requests_at};
 use netsplit_run::Session;
 use netsplit_run::internal::Capabilities;
-use netsplit_run::program::CLIENT;
 use netsplit_sim::{Bilingual, NodeId, told};
 use netsplit_text::internal::SharedSort;
 
@@ -32,8 +32,8 @@ impl Clients {
     pub fn of(session: &dyn Session, selected: Option<NodeId>, is_explained: bool) -> Clients {
         let Some(recording) = server_count(session).and(recording(session)) else { return Clients::default() };
         let (parts, events) = (session.parts(), session.cursor().events);
-        let is_client = |node: &NodeId| session.about().parts[parts[node.index()]].name == CLIENT;
-        let mut counted: Vec<NodeId> = (0..parts.len() as u16).map(NodeId).filter(is_client).collect();
+        let mut counted: Vec<NodeId> =
+            (0..parts.len() as u16).map(NodeId).filter(|node| is_client(session, *node)).collect();
         let failure = session.violations().first();
         let facts = failure.map_or(&[][..], |it| &it.evidence);
         let mut listed = if failure.is_none() && counted.len() <= MOST { counted.clone() } else { Vec::new() };

@@ -1,5 +1,6 @@
 //! Which pictures a run has, its protocol's own picture, and the symbols of its nodes.
 
+use super::diagram::is_client;
 use super::logs::Logs;
 use super::phase_history::PhaseHistory;
 use super::recording;
@@ -90,8 +91,8 @@ pub enum Symbol {
 
 /// The symbol of each node, by id.
 pub fn symbols(session: &dyn Session) -> Vec<Symbol> {
-    let is_client = |part: usize| session.about().parts.get(part).is_some_and(|it| it.name == "client");
-    session.parts().iter().map(|part| if is_client(*part) { Symbol::Person } else { Symbol::Plain }).collect()
+    let nodes = (0..session.parts().len() as u16).map(NodeId);
+    nodes.map(|node| if is_client(session, node) { Symbol::Person } else { Symbol::Plain }).collect()
 }
 
 fn at_cursor(session: &dyn Session, history: &mut PictureHistory) -> Option<Picture> {

@@ -1,6 +1,8 @@
 //! Protocol-independent counters of a run, up to the moment shown.
 
+use crate::variant::variant_name;
 use netsplit_check::verdict::Level;
+use netsplit_protocols::about::{REFUSALS, UNSUPPORTED};
 use netsplit_protocols::shared::kv::{Op, Ret};
 use netsplit_protocols::{Words, about::words};
 use netsplit_run::session::{NodeNow, OpNow, Session};
@@ -154,8 +156,8 @@ fn answer(op: &OpNow) -> Option<&Value> {
 
 /// Whether an answer says that nothing was done.
 fn refused(said: &Value) -> bool {
-    let tag = said.as_str().or_else(|| said.as_object()?.keys().next().map(String::as_str));
-    matches!(tag, Some("refused" | "not-leader" | "not-here" | "unsupported"))
+    let name = variant_name(said);
+    REFUSALS.contains(&name) || name == UNSUPPORTED
 }
 
 /// How long the latest request that was served took.
@@ -287,7 +289,7 @@ mod tests {
 
     #[test]
     fn what_is_refused_is_not_served() {
-        assert!(refused(&json!({ "refused": { "reason": "no" } })) && refused(&json!("not-here")));
+        assert!(refused(&json!({ "refused": { "reason": "no" } })) && refused(&json!("locked")));
         assert!(!refused(&json!("ok")) && !refused(&json!({ "value": "refused" })));
         let history = [put("1", 0, 3), op(json!({}), 4, 9, json!("not-here"))];
         assert_eq!(latency(&history), Some(30));

@@ -4,7 +4,6 @@ use super::drawing_warnings;
 use crate::app::actions::shell::{link, view};
 use crate::app::browser;
 use crate::app::handle::App;
-use crate::app::state::gallery::best_scenarios;
 use crate::app::state::playing::run::{CurrentRun, Standing};
 use crate::app::state::searches::hunt::HuntState;
 use crate::app::state::shell::ui::{Detail, Diagram, Place, Text, was_open};
@@ -14,6 +13,7 @@ use netsplit_scenario::internal::is_sandbox;
 use netsplit_scenario::{Cursor, Link, Scenario, Selection, Session, Unplayable};
 use netsplit_sim::EventId;
 use netsplit_sim::internal::Control;
+use netsplit_study::internal::best_scenarios;
 
 /// Makes another run the current one.
 pub(crate) fn put(app: &App, run: CurrentRun, playing: bool) {

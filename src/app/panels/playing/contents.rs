@@ -8,7 +8,7 @@ use crate::locale::{Language, Words, word};
 use netsplit_scenario::{MailNow, Selection};
 use netsplit_sim::card::{Content, Item, words};
 use netsplit_sim::{MsgName, NodeId};
-use netsplit_study::picture::{self, Request};
+use netsplit_study::picture::{self, Request, internal::diagram::is_client};
 use yew::prelude::*;
 
 /// The truth is shown beside so many lies of a list: finding each replays events.
@@ -34,8 +34,7 @@ impl<'a> Contents<'a> {
         let mut card = picture::card_of(self.run.session(), node);
         card.rows = self.run.direction().rows(&card.rows);
         card.shows_requests &= self.run.direction().shows_requests();
-        let part = self.run.session().parts().get(node.index()).and_then(|part| self.run.about().parts.get(*part));
-        let shows_requests = card.shows_requests || part.is_some_and(|part| part.name == "client");
+        let shows_requests = card.shows_requests || is_client(self.run.session(), node);
         if let Some(request) = requests.iter().find(|request| request.node == node).filter(|_| shows_requests) {
             // As in the cluster: a client's request comes first, and another node's comes after its data.
             let at = if card.shows_requests { card.rows.len() } else { 0 };

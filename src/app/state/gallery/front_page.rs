@@ -64,8 +64,8 @@ impl Progress {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::app::state::gallery::best_scenarios;
     use crate::draw::phrase::first_value;
+    use netsplit_study::internal::best_scenarios;
     use netsplit_study::picture;
 
     #[test]

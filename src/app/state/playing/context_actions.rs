@@ -4,7 +4,6 @@
 use super::describe;
 use super::run::CurrentRun;
 use crate::app::icons::Icon;
-use crate::app::state::gallery::best_scenarios;
 use crate::app::state::shell::command::Command;
 use crate::locale::{ErrorMessage, Language, Words, word};
 use netsplit_protocols::{FieldKind, OpForm, words};
@@ -15,6 +14,7 @@ use netsplit_scenario::{Problem, Selection, Tree, form};
 use netsplit_sim::internal::Decoded;
 use netsplit_sim::time::NotASpan;
 use netsplit_sim::{Condition, Intervention, Manner, MsgName, NodeId, Prominence, Ratio, Span, Target};
+use netsplit_study::internal::best_scenarios;
 use netsplit_study::lesson;
 use netsplit_study::picture::internal::server_count;
 use netsplit_text::Bilingual;

@@ -11,9 +11,9 @@ use netsplit_scenario::program::internal::WAKE_TIMER;
 use netsplit_scenario::{Scenario, form};
 use netsplit_sim::trace::{EventRow, What};
 use netsplit_sim::{Bilingual, EventId, InterventionKind, Manner, MsgName, NodeId, Span, Time};
-use netsplit_study::internal::{deciding_conditions, narrate};
+use netsplit_study::internal::{deciding_conditions, narrate, variant_name};
 use netsplit_study::lesson::internal::Direction;
-use netsplit_study::picture;
+use netsplit_study::picture::{self, internal::diagram::is_client};
 use netsplit_study::why::fault_in_words;
 use netsplit_text::told;
 
@@ -193,7 +193,7 @@ fn refusal(run: &CurrentRun, id: EventId) -> Option<Bilingual> {
     let is_request = matches!(run.session().trace().event(id)?.what, What::Fault(_));
     let history = if is_request { run.session().history() } else { Vec::new() };
     let (answered, _, answer) = history.into_iter().rfind(|op| op.invoked.0 == id)?.answer?;
-    let name = answer.as_str().or_else(|| answer.as_object()?.keys().next().map(String::as_str))?;
+    let name = variant_name(&answer);
     let is_refusal = answered == id && (REFUSALS.contains(&name) || name == UNSUPPORTED);
     let answer = brief(&answer);
     is_refusal.then(|| told!("it refuses, and answers “{answer}”", "它拒绝了，响应是“{answer}”"))
@@ -214,19 +214,13 @@ fn fault_weight(run: &CurrentRun, index: u32) -> Option<u8> {
     Some(if fault.kind == InterventionKind::Invoke { REQUEST_WEIGHT } else { FAULT_WEIGHT })
 }
 
-/// Whether a node is a client, and not a server that somebody asks.
-fn is_client(run: &CurrentRun, node: NodeId) -> bool {
-    let part = run.session().parts().get(node.index()).and_then(|part| run.about().parts.get(*part));
-    part.is_some_and(|part| part.name == "client")
-}
-
 /// What a client asks for in an event, if it is one of those.
 fn request(run: &CurrentRun, id: EventId, language: Language) -> Option<String> {
     let history = run.session().history();
     let op = history.iter().rev().find(|op| op.invoked.0 == id)?;
     let (name, fields) = op.op.as_object()?.iter().next()?;
     let field = |name: &str| fields.get(name).map(form::short);
-    if let (Some(key), true) = (field("key"), is_client(run, op.node)) {
+    if let (Some(key), true) = (field("key"), is_client(run.session(), op.node)) {
         let node = run.name(op.node);
         match name.as_str() {
             "put" => return Some(language.pick(word::writes(node, key, field("value").unwrap_or_default()))),
@@ -237,8 +231,8 @@ fn request(run: &CurrentRun, id: EventId, language: Language) -> Option<String> 
     }
     let (node, request) = (run.name(op.node), form::asked(run.about(), &op.op));
     // In a program's test, requests begin at its clients.
-    let is_client = run.capabilities().is_maelstrom_test;
-    Some(language.pick(if is_client { word::asks(node, request) } else { word::asked(node, request) }))
+    let begins_here = run.capabilities().is_maelstrom_test;
+    Some(language.pick(if begins_here { word::asks(node, request) } else { word::asked(node, request) }))
 }
 
 /// A value in a few words, with the names of its fields: `put key x, value 1`.

@@ -17,8 +17,6 @@ pub const SLOW: &[&str] = &[
     "explanations::a_flood_shows",
     "find::a_run_is_played_until",
     "find::examples_are_understood",
-    "gallery::every_bug_is_shown",
-    "golden::evidence_and_notes",
     "hunt::a_catch_is_a_link",
     "hunt::a_find_in_which_every_fault",
     "lessons::after_a_wrong_action",

@@ -2,10 +2,10 @@
 //! their moments.
 
 use super::{CurrentRun, LEAD_IN, NORMAL, SPEEDS};
-use crate::app::state::gallery::best_scenarios;
 use netsplit_protocols::picture::PictureKind;
 use netsplit_scenario::{Cursor, Progress, Scenario, Session, Tree};
 use netsplit_sim::{EventId, Planned, Span, Time};
+use netsplit_study::internal::best_scenarios;
 use netsplit_study::lesson::internal::notes::{Notes, PlacedNote, begin, place};
 use netsplit_study::why::Failure;
 use std::rc::Rc;

@@ -2,9 +2,9 @@
 
 use super::CurrentRun;
 use super::notes::Source;
-use crate::app::state::gallery::best_scenarios;
 use netsplit_scenario::Cursor;
 use netsplit_scenario::file::FileError;
+use netsplit_study::internal::best_scenarios;
 use netsplit_study::lesson::internal::notes::{Notes, read};
 use std::rc::Rc;
 

@@ -1,0 +1,77 @@
+//! The scenarios that the gallery shows first. Each has notes, in the folder `notes` beside its protocol's `scenarios`.
+
+use netsplit_run::Scenario;
+use netsplit_run::gallery::{self, Entry};
+
+/// For each protocol, in the order in which one would teach them. They follow its first scenario and its sandbox.
+const BEST: &str = "
+raft: calm leader-crash minority-partition vote-not-durable figure-8-rule-off
+raft-kv: cut-off-stale cut-off-read-index lost-answers-no-sessions lease-under-drift
+ping: crossing wrong-asker
+lamport-clock: figure-1 total-order no-max-on-receive
+gossip: push pull split-town dies-out
+vector-clock: concurrent hearsay no-merge
+two-phase-commit: one-no blocked told-by-a-peer vote-not-forced
+three-phase-commit: calm coordinator-crash partition no-pre-commit-ack
+failure-detector: slow-or-dead jitter-timeout jitter-phi
+causal-broadcast: no-order-needed deliver-on-receipt
+bully: worst-case comeback slow-is-dead two-sides
+chandy-lamport: never-was channel-dropped not-fifo
+routing: counting-to-infinity link-state
+reliable-link: receiver-crash gives-up no-deduplication
+clock-sync: server-gone lopsided round-trip-not-halved
+membership: crash asked-by-others long-pause partition
+lock: holder-crash no-fencing clock-runs-wild
+ring-election: leader-crash not-swallowed
+paxos: calm outvoted duel own-value
+multi-paxos: leader-crash same-slot cut-off-leader
+ben-or: unanimous half-and-half decides-at-f
+abd: no-majority no-write-back
+crdt: add-wins non-idempotent-merge
+pbft: calm equivocating-primary one-too-few
+sharded-kv: join fallback modulo-placement
+quorum-kv: stale-at-one siblings read-repair not-linearizable
+causal-kv: no-dependency-check not-sequential
+region-kv: split store-lost write-skew
+device-coordinator: policy-on-the-way liar-over-raft
+load-balancer: slow-server-in-turn slow-server metastable retry-budget circuit-breaker
+mutual-exclusion: ricart-agrawala token-ring tie-deadlock duplicate-token
+primary-backup: async-failover replica-lag two-primaries
+kafka-replication: acks-one unclean-election truncate-to-watermark
+chain-replication: calm removed-tail gap
+spanner: no-commit-wait clock-outside-bound no-safe-time
+chord: calm fingers join-without-list one-founder
+cache: stale-set stampede lost-invalidation
+";
+
+/// The full names of a protocol's best scenarios. Nothing if all are shown, as those for writing scripts are.
+pub fn of(protocol: &str) -> Option<Vec<String>> {
+    let line = BEST.lines().find_map(|line| line.strip_prefix(protocol)?.strip_prefix(": "))?;
+    Some(line.split(' ').map(|name| format!("{protocol}/{name}")).collect())
+}
+
+/// The same after the protocol's first scenario.
+pub fn with_first(protocol: &str) -> Option<Vec<String>> {
+    let first = gallery::entries().find(|entry| entry.about.name == protocol)?.full_name();
+    Some([first].into_iter().chain(of(protocol)?).collect())
+}
+
+/// Whether the gallery has notes that may be about a run. Only their file can say for sure, as it also has the run with the fix.
+pub fn has_notes(scenario: &Scenario) -> bool {
+    let is_listed = with_first(&scenario.protocol).is_some_and(|names| names.contains(&scenario.name));
+    is_listed && gallery::find(&scenario.name).is_some_and(|it| it.seed == scenario.seed && it.nodes == scenario.nodes)
+}
+
+/// The scenario that follows one: its protocol's next best, and after the last of them the next protocol's first.
+/// Those under "more" follow each other.
+pub fn after(name: &str) -> Option<Entry> {
+    let all: Vec<Entry> = gallery::entries().collect();
+    let here = all.iter().position(|entry| entry.full_name() == name)?;
+    let protocol = all[here].about.name;
+    let best = with_first(protocol).unwrap_or_default();
+    match best.iter().position(|it| it == name) {
+        Some(place) if place + 1 < best.len() => all.into_iter().find(|entry| entry.full_name() == best[place + 1]),
+        Some(_) => all.into_iter().skip(here).find(|entry| entry.about.name != protocol),
+        None => all.into_iter().nth(here + 1),
+    }
+}
