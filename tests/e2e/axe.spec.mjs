@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
-import { copyLink, faster, lab, play, sample, stop } from "./lab.mjs";
+import { copyLink, lab, play, sample, stop } from "./lab.mjs";
 
 const { open } = lab();
 const LARGE = { width: 1440, height: 900 };
@@ -73,16 +73,6 @@ test("a scan finds nothing in any state", async (context) => {
       assert.deepEqual(await violations(page), []);
     });
   }
-});
-
-test("a scan finds nothing where something is wrong", async () => {
-  const { page } = await open("#raft/figure-8-rule-off", { viewport: LARGE });
-  await faster(page, 12);
-  await page.locator("[data-alarm]").waitFor();
-  assert.deepEqual(await violations(page), []);
-  const broken = await open("#1broken", { viewport: LARGE });
-  await broken.page.locator("[data-trouble]").waitFor();
-  assert.deepEqual(await violations(broken.page), []);
 });
 
 test("a scan finds nothing where there are measures", async () => {

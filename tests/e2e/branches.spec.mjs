@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { becomes, changed, lab, play, remarked, run, stands } from "./lab.mjs";
+import { becomes, changed, lab, play, remarked, stands } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -18,24 +18,9 @@ async function goBack(page, share) {
 /** Does the first thing that is offered: the leader crashes. */
 const crash = (page) => changed(page, () => page.locator("[data-try]").first().click());
 
-test("an intervention in the past begins a branch, and the old future comes back as it was", async () => {
-  const { page, errors } = await open("#raft/calm");
-  const { hash, events } = await play(page, 300);
-  await becomes(() => lanes(page).count(), 0);
-  await goBack(page, 0.25);
-  const other = await crash(page);
-  assert.notEqual(other.hash, hash);
-  await becomes(() => lanes(page).count(), 2);
-  await lanes(page).first().locator(".branch-lane").click();
-  await becomes(() => lanes(page).first().getAttribute("aria-current"), "true");
-  await page.keyboard.press("End");
-  await stands(page, { hash, events });
-  assert.deepEqual(errors, []);
-});
-
 test("branches are named after what they began with, renamed and forgotten", async () => {
   const { page, errors } = await open("#raft/calm");
-  await play(page, 300);
+  await play(page, 100);
   await goBack(page, 0.25);
   await crash(page);
   const name = lanes(page).nth(1).locator("input");
@@ -80,9 +65,9 @@ test("only the latest undo keeps a branch", async () => {
   assert.deepEqual(errors, []);
 });
 
-test("a link carries all branches", async () => {
+test("an intervention in the past begins a branch, and a link carries all branches", async () => {
   const { page, errors } = await open("#raft/calm");
-  await play(page, 300);
+  const before = await play(page, 100);
   await goBack(page, 0.25);
   const { hash } = await crash(page);
   await becomes(() => page.url(), /#2/);
@@ -92,6 +77,6 @@ test("a link carries all branches", async () => {
   await lanes(again.page).first().locator(".branch-lane").click();
   await becomes(() => lanes(again.page).first().getAttribute("aria-current"), "true");
   await again.page.keyboard.press("End");
-  await becomes(() => run(again.page), ({ events }) => Number(events) >= 300);
+  await stands(again.page, { hash: before.hash, events: before.events });
   assert.deepEqual([...errors, ...again.errors], []);
 });

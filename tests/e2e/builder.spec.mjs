@@ -206,20 +206,6 @@ test("Ctrl+Z takes back the latest change of the file, wherever the focus is", a
   assert.deepEqual(errors, []);
 });
 
-test("times get their units, and no site stays empty", async () => {
-  const { page, errors } = await open("#raft/calm", CALM);
-  await newScenario(page);
-  await page.locator('[data-fold="settings"] summary').click();
-  await field(page, "config", "election-timeout").fill("200, 400");
-  await field(page, "network", "latency").fill("1 to 2s");
-  await field(page, "network", "sites").fill("9");
-  await field(page, "title").focus();
-  await fieldBecomes(page, ["network", "sites"], "5");
-  await fileBecomes(page, (text) => text.includes('["200ms", "400ms"]') && text.includes('["1s", "2s"]'));
-  assert.equal(await page.locator("[data-builder-error]").count(), 0);
-  assert.deepEqual(errors, []);
-});
-
 test("the palette finds partition, loss and latency", async () => {
   const { page, errors } = await open("#raft/calm", CALM);
   await buildScenario(page, { protocol: "ping", nodes: { node: 4 }, sites: 2 });

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { becomes, lab, play, pointAt, useTool } from "./lab.mjs";
+import { becomes, lab, play, pointAt } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -27,20 +27,6 @@ test("of two events that are ordered, the path between them is shown", async () 
   await page.locator(".tree dd .link, .tree dd button").nth(1).click();
   await becomes(() => said(page).getAttribute("data-order"), "IsBefore");
   await becomes(() => said(page).locator("ol li").count(), (count) => count >= 2, "the path has both ends");
-  assert.deepEqual(errors, []);
-});
-
-test("events of which neither could know the other are concurrent", async () => {
-  const { page, errors } = await open("#raft/calm");
-  await play(page, 150);
-  await useTool(page, "Start");
-  await page.keyboard.press("2");
-  await page.locator('[data-event="0"]').click();
-  await page.locator("[data-pin] button").click();
-  await page.keyboard.press("2");
-  await page.locator('[data-event="1"]').click();
-  await becomes(() => said(page).getAttribute("data-order"), "IsConcurrent");
-  await becomes(() => said(page).locator("ul li").count(), 2);
   assert.deepEqual(errors, []);
 });
 

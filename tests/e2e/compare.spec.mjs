@@ -32,8 +32,8 @@ async function together(page) {
   return here;
 }
 
-test("a branch beside the run: where they part, and how much differs in each", async () => {
-  const { page, errors } = await open("#raft/calm");
+test("a comparison says where the runs part, what differs and what clients noticed, and its link opens it", async () => {
+  const { page, errors } = await open("#raft/calm", { permissions: ["clipboard-read", "clipboard-write"] });
   const { events } = await play(page, 300);
   const begun = await branch(page);
   await compare(page);
@@ -46,14 +46,7 @@ test("a branch beside the run: where they part, and how much differs in each", a
   await becomes(() => words.innerText(), /The runs diverge at .* crashes, only in A/);
   await becomes(() => words.locator("[data-apart]").allInnerTexts(), (rows) => rows.length >= 2);
   await becomes(() => words.locator("[data-difference]").count(), (count) => count > 2);
-  assert.deepEqual(errors, []);
-});
 
-test("a comparison begins with what clients noticed, and its link opens it", async () => {
-  const { page, errors } = await open("#raft/calm", { permissions: ["clipboard-read", "clipboard-write"] });
-  await play(page, 300);
-  await branch(page);
-  await compare(page);
   const noticed = await becomes(() => page.locator("[data-noticed]").innerText(), /(much longer in A|A has not answered)[^]*c1: write/);
   assert.equal(await page.locator("[data-state-of]").count(), 0);
   const other = await open(new URL(await copyLink(page)).hash);
@@ -61,7 +54,7 @@ test("a comparison begins with what clients noticed, and its link opens it", asy
   assert.deepEqual([errors, other.errors], [[], []]);
 });
 
-test("one goes to the first difference and on, and both runs stand at the same moment", async () => {
+test("one goes from difference to difference with both runs, and compares a node field by field", async () => {
   const { page, errors } = await open("#raft/calm");
   await play(page, 300);
   const begun = await branch(page);
@@ -81,14 +74,7 @@ test("one goes to the first difference and on, and both runs stand at the same m
   assert.ok(seen.size > 1, "several nodes differ");
   await page.keyboard.press("k");
   await becomes(() => run(page), ({ time }) => Number(time) < at);
-  assert.deepEqual(errors, []);
-});
 
-test("a node's state is compared field by field", async () => {
-  const { page, errors } = await open("#raft/calm");
-  await play(page, 300);
-  await branch(page);
-  await compare(page);
   await changed(page, () => page.keyboard.press("End"));
   await page.locator("[data-apart] .link").first().click();
   const state = page.locator("[data-state-of]");

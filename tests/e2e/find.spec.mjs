@@ -34,8 +34,8 @@ async function ask(page, condition, key, wanted) {
   await becomes(() => outcome(page).textContent(), (said) => said.includes(wanted));
 }
 
-test("a mistake is told with a caret under it, and what would be right", async () => {
-  const { page, errors } = await open("#raft/calm");
+test("a mistake is told with a caret under it, and what would be right, on a small screen", async () => {
+  const { page, errors } = await open("#raft/calm", SMALL);
   await openFind(page);
   await ask(page, "any node.rolle == leader", "Enter", "did you mean role?");
   const [line, caret] = (await page.locator(".find-under").textContent()).split("\n");
@@ -44,27 +44,8 @@ test("a mistake is told with a caret under it, and what would be right", async (
   await becomes(() => field(page).getAttribute("aria-invalid"), "true");
   const marked = await field(page).evaluate((it) => it.value.slice(it.selectionStart, it.selectionEnd));
   assert.equal(marked, "rolle", "what is wrong is marked, so that it is overwritten");
+  assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
   assert.deepEqual(await violations(page), []);
-  assert.deepEqual(errors, []);
-});
-
-test("a run is played until a condition comes true, and goes back to where it last did", async () => {
-  const { page, errors } = await open("#raft/leader-crash");
-  await openFind(page);
-  await page.keyboard.press("Escape");
-  await start(page);
-  await ask(page, "any node.role == leader", "Enter", "Found at");
-  const first = await events(page);
-  assert.ok(first > 5, `${first}`);
-  await ask(page, "event crash", "Enter", "Found at");
-  const crash = await events(page);
-  assert.ok(crash > first);
-  // Going back from there ends where going forward began.
-  await ask(page, "any node.role == leader", "Shift+Enter", "Found at");
-  await becomes(() => events(page), first);
-  await field(page).press("Shift+Enter");
-  await becomes(() => outcome(page).textContent(), /Not found before/);
-  await becomes(() => events(page), first, "whoever finds nothing stays");
   assert.deepEqual(errors, []);
 });
 
@@ -88,6 +69,9 @@ test("a break point stops the run while it plays, and says so", async () => {
   await start(page);
   await ask(page, "event crash", "Enter", "Found at");
   await becomes(() => events(page), stopped);
+  // Going back finds an earlier moment.
+  await ask(page, "any node.role == candidate", "Shift+Enter", "Found at");
+  await becomes(() => events(page), (now) => now < stopped);
   // Switched off, it lets the run pass; removed, it is gone.
   await page.locator(".find-break input").click();
   await becomes(() => page.locator(".breaks-on").count(), 0);
@@ -137,16 +121,6 @@ test("a pattern's places are counted and gone through", async () => {
   const row = page.locator(".find-matches [aria-current='true']");
   await becomes(() => row.count(), 1);
   await becomes(() => row.innerText(), /→.*→/s);
-  assert.deepEqual(await violations(page), []);
-  assert.deepEqual(errors, []);
-});
-
-test("it all fits a small screen", async () => {
-  const { page, errors } = await open("#raft/leader-crash", SMALL);
-  await openFind(page);
-  await ask(page, "any node.role == ledaer", "Enter", "did you mean leader?");
-  const wide = await page.evaluate(() => document.documentElement.scrollWidth > window.innerWidth);
-  assert.equal(wide, false);
   assert.deepEqual(await violations(page), []);
   assert.deepEqual(errors, []);
 });

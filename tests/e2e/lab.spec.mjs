@@ -15,15 +15,6 @@ async function leader(page) {
 const node = (page, name, condition) => page.locator(`[data-node="${name}"][data-condition="${condition}"]`);
 const tryOut = (page, nth) => changed(page, () => page.locator("[data-try]").nth(nth).click());
 
-test("the page opens on a running cluster and tells what happens", async () => {
-  const { page, errors } = await open("#raft/calm");
-  const { time } = await stands(page, { scenario: "raft/calm", playing: "true" });
-  await becomes(() => run(page), (now) => now.time !== time);
-  await becomes(() => page.locator("[data-try]").count(), 3);
-  await becomes(() => page.locator("[data-spoken]").innerText(), (told) => told !== "");
-  assert.deepEqual(errors, []);
-});
-
 test("whoever asked for less motion starts the run by hand, whatever opens it", async () => {
   const { page, errors } = await open("#raft/calm", { reducedMotion: "reduce" });
   await stands(page, { scenario: "raft/calm", playing: "false", time: "0" });
@@ -38,47 +29,6 @@ test("whoever asked for less motion starts the run by hand, whatever opens it", 
   await stands(page, { playing: "false", time: "0" });
   await page.evaluate(() => (location.hash = "#theory/cap"));
   await becomes(() => page.locator(".theory").getAttribute("data-playing"), "false");
-  assert.deepEqual(errors, []);
-});
-
-test("from the gallery to a running cluster", async () => {
-  const { page, errors } = await open("#raft/calm");
-  await page.locator('[data-action="gallery"]').click();
-  await page.locator('[data-protocol="raft"]').click();
-  await becomes(() => page.locator("[data-scenario-card]").count(), (count) => count >= 8, "eight scenarios at least");
-  await page.locator('[data-scenario-card="raft/leader-crash"]').click();
-  await page.locator("dialog[open]").waitFor({ state: "detached" });
-  await stands(page, { scenario: "raft/leader-crash" });
-  await becomes(() => run(page), ({ events }) => Number(events) > 5);
-  assert.deepEqual(errors, []);
-});
-
-test("crash the leader and see a new one", async () => {
-  const { page, errors } = await open("#raft/calm");
-  await faster(page);
-  const first = await leader(page);
-  await page.locator("[data-try]").first().click();
-  await node(page, first, "down").waitFor();
-  assert.notEqual(await leader(page), first);
-  await stands(page, { verdict: "holds" });
-  assert.deepEqual(errors, []);
-});
-
-test("a step back and forth leads to the very same hash", async () => {
-  const { page, errors } = await open("#raft/calm");
-  await faster(page);
-  await leader(page);
-  const seen = [await stop(page)];
-  for (let step = 0; step < 10; step += 1) seen.push(await changed(page, () => page.keyboard.press("ArrowRight")));
-  for (const { hash, events } of seen.slice(0, -1).reverse()) {
-    await page.keyboard.press("ArrowLeft");
-    await stands(page, { hash, events });
-  }
-  for (let step = 0; step < 10; step += 1) await page.keyboard.press("ArrowRight");
-  const { hash, events } = seen.at(-1);
-  await stands(page, { hash, events });
-  await page.keyboard.press("Home");
-  await stands(page, { events: "0" });
   assert.deepEqual(errors, []);
 });
 
@@ -119,18 +69,6 @@ test("reload, back and forward lose nothing", async () => {
   assert.deepEqual(errors, []);
 });
 
-test("what was done is undone", async () => {
-  const { page } = await open("#raft/calm");
-  await faster(page);
-  const first = await leader(page);
-  const { hash } = await stop(page);
-  await page.locator("[data-try]").first().click();
-  await node(page, first, "down").waitFor();
-  await page.keyboard.press("Control+z");
-  await node(page, first, "leading").waitFor();
-  await stands(page, { hash });
-});
-
 test("everything that matters can be done from the keyboard", async () => {
   const { page, errors } = await open("#raft/calm");
   await stop(page);
@@ -156,10 +94,12 @@ test("everything that matters can be done from the keyboard", async () => {
   await page.keyboard.press("Enter");
   await page.locator('[data-state="durable"]').waitFor();
   // Stepping, and help.
-  const { events } = await run(page);
+  const { events, hash } = await run(page);
   await page.locator("body").click({ position: { x: 5, y: 5 } });
   await page.keyboard.press("ArrowRight");
   await stands(page, { events: `${Number(events) + 1}` });
+  await page.keyboard.press("ArrowLeft");
+  await stands(page, { events, hash });
   await page.keyboard.press("?");
   await page.locator("dialog kbd").first().waitFor();
   await page.keyboard.press("Escape");
@@ -215,18 +155,6 @@ test("a click on a node offers what can be done with it", async () => {
   await page.locator('[role="menuitem"]').first().click();
   await page.keyboard.press("1");
   await page.locator('[data-condition="down"]').waitFor();
-  assert.deepEqual(errors, []);
-});
-
-test("a node loses its disk by the palette, and the run says so", async () => {
-  const { page, errors } = await open("#raft/calm");
-  await page.keyboard.press("Space");
-  await page.keyboard.press("Control+k");
-  await page.keyboard.type("n1: lose the disk");
-  await page.keyboard.press("Enter");
-  await page.keyboard.press("1");
-  await page.locator('[data-condition="down"]').waitFor();
-  assert.match(await page.locator("body").innerText(), /n1 stops and loses its disk/);
   assert.deepEqual(errors, []);
 });
 

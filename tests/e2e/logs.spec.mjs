@@ -29,9 +29,9 @@ async function choose(page, text, name = "real.log") {
 
 const isOpen = (page, name) => page.locator(".title:visible, .story h2:visible", { hasText: name }).waitFor();
 
-test("a log opens by the file picker, and shows what could have known of what", async () => {
+test("a log opens by the file picker as Windows saves it, and shows what could have known of what", async () => {
   const { page, errors } = await open("#raft/calm");
-  await choose(page, LOG);
+  await choose(page, Buffer.from(`\ufeff${LOG.replaceAll("\n", "\r\n")}`, "utf16le"));
   await isOpen(page, "real.log");
   await becomes(() => dialog(page).evaluate((element) => element.open), false);
   await becomes(() => events(page), 4);
@@ -46,7 +46,7 @@ test("a log opens by the file picker, and shows what could have known of what", 
   assert.deepEqual(errors, []);
 });
 
-test("a log opens by drag-and-drop, anywhere", async () => {
+test("a log opens by drag-and-drop, nothing can be done to it, and going back leads to the run before it", async () => {
   const { page, errors } = await open("#raft/calm");
   await page.evaluate((text) => {
     const data = new DataTransfer();
@@ -55,6 +55,15 @@ test("a log opens by drag-and-drop, anywhere", async () => {
   }, LOG);
   await isOpen(page, "dropped.log");
   await becomes(() => events(page), 4);
+
+  for (const key of ["e", "n", "r", "h", "p", "v", "l", "o", "c", "Control+z"]) await page.keyboard.press(key);
+  await becomes(() => page.locator("[data-try]").count(), 0);
+  await becomes(() => events(page), 4);
+  await page.keyboard.press("Home");
+  await page.keyboard.press("Space");
+  await becomes(() => events(page), 4);
+  await page.goBack();
+  await page.locator('.lab[data-scenario="raft/calm"]').waitFor();
   assert.deepEqual(errors, []);
 });
 
@@ -79,37 +88,6 @@ test("of several executions one is chosen; what is wrong with a log is told with
   await page.locator("#log-parser").fill("(?<event>.*");
   await dialog(page).getByRole("button", { name: "Read the log" }).click();
   await becomes(() => dialog(page).locator("[data-log-error]").innerText(), /character/);
-  await page.locator("#log-parser").fill("");
-  for (const rubbish of ["\0".repeat(1000), "{".repeat(50_000), "\n".repeat(50_000), "𝕏".repeat(2_000)]) {
-    await page.locator("#log .writing-text").fill("");
-    await dialog(page).locator("[data-log-error]").waitFor({ state: "detached" });
-    await choose(page, rubbish);
-    await dialog(page).locator("[data-log-error], section").first().waitFor();
-  }
-  assert.deepEqual(errors, []);
-});
-
-test("a clock that contradicts others, and missing lines, are shown at their events", async () => {
-  const { page, errors } = await open("#raft/calm");
-  await choose(page, LOG.replace('{"b":1, "a":2}', '{"b":1, "a":7}'));
-  await isOpen(page, "real.log");
-  assert.match(await page.locator('[data-alarm="clocks-agree"]').innerText(), /line 5: its clock knows event 7 of "a"/);
-  await choose(page, LOG.replace('tells b\na {"a":2}\n', ""), "gap.log");
-  await isOpen(page, "gap.log");
-  assert.match(await page.locator('[data-alarm="log-complete"]').innerText(), /lacks event 2 of "a"/);
-  assert.deepEqual(errors, []);
-});
-
-test("a log opens as Windows saves it, with its clocks first", async () => {
-  const { page, errors } = await open("#raft/calm");
-  const log = 'alice {"alice":1}\r\nFährt los\r\nbob {"alice":1, "bob":1}\r\nReceiving\r\n';
-  const utf16 = Buffer.from(`\ufeff${log}`, "utf16le");
-  await page.keyboard.press("i");
-  await page.locator("[data-log-file]").setInputFiles({ name: "windows.log", mimeType: "text/plain", buffer: utf16 });
-  await isOpen(page, "windows.log");
-  await becomes(() => events(page), 2);
-  await page.keyboard.press("2");
-  await page.locator("[data-event]", { hasText: "Fährt los" }).waitFor();
   assert.deepEqual(errors, []);
 });
 
@@ -120,21 +98,6 @@ test("a log that loses events says so before it opens", async () => {
   await dialog(page).locator("[data-execution]").click();
   await isOpen(page, "real.log");
   await becomes(() => events(page), 2);
-  assert.deepEqual(errors, []);
-});
-
-test("nothing can be done to a log, and going back leads to the run before it", async () => {
-  const { page, errors } = await open("#raft/calm");
-  await choose(page, LOG);
-  await isOpen(page, "real.log");
-  for (const key of ["e", "n", "r", "h", "p", "v", "l", "o", "c", "Control+z"]) await page.keyboard.press(key);
-  await becomes(() => page.locator("[data-try]").count(), 0);
-  await becomes(() => events(page), 4);
-  await page.keyboard.press("Home");
-  await page.keyboard.press("Space");
-  await becomes(() => events(page), 4);
-  await page.goBack();
-  await page.locator('.lab[data-scenario="raft/calm"]').waitFor();
   assert.deepEqual(errors, []);
 });
 

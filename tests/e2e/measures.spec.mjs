@@ -16,18 +16,13 @@ async function rumour(page, informed) {
   return stop(page);
 }
 
-test("measures grow as the run goes on, with their units and a sentence for those who do not see curves", async () => {
+test("measures grow with their units and a sentence, and a click or a drag on their curves goes there", async () => {
   const { page, errors } = await open("#gossip/calm");
-  await rumour(page, 4);
+  const later = await rumour(page, 6);
   const row = page.locator('[data-measure="informed"]');
   await becomes(() => row.innerText(), /nodes/);
   await becomes(() => row.getAttribute("title"), /^from 0 to \d+ up to .* ms$/);
-  assert.deepEqual(errors, []);
-});
 
-test("the curves have the axis of the time line, and clicking and dragging on them goes there", async () => {
-  const { page, errors } = await open("#gossip/calm");
-  const later = await rumour(page, 6);
   const [curves, line] = [await page.locator("#measures").boundingBox(), await page.locator("#timeline").boundingBox()];
   assert.deepEqual([Math.round(curves.x), Math.round(curves.width)], [Math.round(line.x), Math.round(line.width)]);
   await page.mouse.click(curves.x + 20, curves.y + curves.height / 2);

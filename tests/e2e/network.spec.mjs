@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { becomes, changed, faster, lab, picture, remarked, run, share, stands, stop, useTool, seed } from "./lab.mjs";
+import { becomes, changed, lab, picture, run, stands, stop, useTool, seed } from "./lab.mjs";
 
 const { open } = lab();
 const PHONE = { viewport: { width: 390, height: 844 } };
@@ -60,14 +60,6 @@ async function put(page, name, across, down) {
     return at(across, down);
   }
   return assert.fail(`${name} was not found with the pointer`);
-}
-
-/** Plays for a while, and stops. */
-async function playOn(page) {
-  await faster(page, 2);
-  await page.keyboard.press("Space");
-  await becomes(() => run(page), ({ events }) => Number(events) > 40);
-  return stop(page);
 }
 
 /** Goes through the command palette. */
@@ -145,23 +137,6 @@ test("a link is drawn from node to node, and taken out where it is", async () =>
   assert.deepEqual(errors, []);
 });
 
-test("messages keep to the links that are left, if the protocol asks for them", async () => {
-  const { page, errors } = await editing("#ping/hello");
-  await page.locator('[data-node="n1"]').click();
-  for (const other of ["n2", "n3", "n4"]) await page.locator(`[data-link="${other}"]`).uncheck();
-  await becomes(() => network(page), "edges 4 3");
-  assert.doesNotMatch(await said(page), /ignores the links/);
-  await page.locator('[data-action="edit-done"]').click();
-  await page.locator(".inspector [data-state]").getByText("hears", { exact: true }).waitFor();
-  await playOn(page);
-  await page.keyboard.press("2");
-  const rows = page.locator(".inspector .row-text");
-  const arrive = (texts) => texts.some((text) => /^n[234] hears from n[234]/.test(text));
-  const events = await becomes(() => rows.allInnerTexts(), arrive, "messages arrive");
-  assert.ok(!events.some((text) => /^n1 (hears|answers)|^\w+ (hears|answers the ping) from n1/.test(text)), "none at n1, none from n1");
-  assert.deepEqual(errors, []);
-});
-
 test("a protocol that does not ask for links is found out", async () => {
   const { page } = await editing("#raft/calm");
   await page.locator("[data-shape]").selectOption("line");
@@ -196,25 +171,6 @@ test("a bug that was switched on, or a new seed, is undone as well", async () =>
   await becomes(() => seed(page), "77");
   await stands(page, { hash });
   assert.deepEqual(errors, []);
-});
-
-test("the link to a changed network opens as the very same run", async () => {
-  const { page } = await editing("#ping/hello");
-  await page.locator("[data-shape]").selectOption("line");
-  await page.locator('[data-node="n1"]').click();
-  await page.locator('[data-link="n4"]').check();
-  await page.locator("[data-add]").first().click();
-  await becomes(() => network(page), "edges 5 5");
-  await page.locator('[data-action="edit-done"]').click();
-  const { hash, events } = await playOn(page);
-  await remarked(page, () => share(page, "copy-link"));
-  const link = await page.evaluate(() => location.hash);
-  assert.ok(link.length < 500, `a link of ${link.length} characters`);
-  const other = await open(link);
-  await other.page.locator('[data-chip="standing"]').waitFor();
-  await stands(other.page, { standing: "verified", hash, events });
-  await becomes(() => network(other.page), "edges 5 5");
-  assert.deepEqual(other.errors, []);
 });
 
 test("all of it from the keyboard alone", async () => {

@@ -21,16 +21,11 @@ function policy(html) {
   );
 }
 
-test("the page loads under a sub-path without a word on the console", async () => {
-  const { page, errors } = await open("", { fresh: true });
-  await becomes(() => page.title(), /Netsplit/);
-  assert.deepEqual(errors, []);
-});
-
-test("no request leaves the origin, and each file is fetched once", async () => {
+test("under a sub-path the console stays silent, no request leaves the origin, and each file is fetched once", async () => {
   // A run with requests starts a worker, which takes the program from the cache.
-  const { page, requests, origin } = await open("#raft/calm", { fresh: true, reducedMotion: "reduce" });
+  const { page, errors, requests, origin } = await open("#raft/calm", { fresh: true, reducedMotion: "reduce" });
   await page.waitForLoadState("networkidle");
+  assert.deepEqual(errors, []);
   assert.deepEqual(
     requests.filter((url) => !url.startsWith(`${origin}/`) && !/^(blob|data):/.test(url)),
     [],

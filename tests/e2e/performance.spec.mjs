@@ -32,7 +32,7 @@ test("the figures of a run stand beside it, and are those of the moment that is 
   assert.deepEqual(errors, []);
 });
 
-test("plots are shown large, by key too, and their numbers and pictures can be saved", async () => {
+test("plots are shown large by key, can be saved, and take in another protocol with the same requests", async () => {
   const { page, errors } = await open("#two-phase-commit/calm");
   await toTheEnd(page);
   await page.keyboard.press("v");
@@ -46,16 +46,7 @@ test("plots are shown large, by key too, and their numbers and pictures can be s
   assert.match(svg.content.toString(), /^<svg [^]*<\/svg>\n$/);
   const png = await downloaded(page, "PNG");
   assert.deepEqual([...png.content.subarray(1, 4)], [...Buffer.from("PNG")]);
-  await page.keyboard.press("Escape");
-  await becomes(() => dialog.isVisible(), false);
-  assert.deepEqual(errors, []);
-});
 
-test("another protocol is played with the same requests, and stands in the same plots", async () => {
-  const { page, errors } = await open("#two-phase-commit/calm");
-  await toTheEnd(page);
-  await page.keyboard.press("v");
-  const dialog = page.locator("dialog.performance");
   await dialog.locator('[data-action="rival"]').selectOption("three-phase-commit");
   await dialog.locator("[data-compared]", { hasText: "2:" }).waitFor();
   const row = dialog.locator("tr", { hasText: "messages per answer" });
@@ -64,6 +55,8 @@ test("another protocol is played with the same requests, and stands in the same 
   await becomes(() => dialog.locator(".plot text", { hasText: "2 " }).first().textContent(), /^2 /);
   await dialog.getByRole("button", { name: "Stop comparing" }).click();
   await becomes(() => dialog.locator("[data-compared]").count(), 0);
+  await page.keyboard.press("Escape");
+  await becomes(() => dialog.isVisible(), false);
   assert.deepEqual(errors, []);
 });
 

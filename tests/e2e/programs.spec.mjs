@@ -98,8 +98,8 @@ test("every workload and every way to stop has the command's hash in both engine
   const workloads = "echo unique-ids broadcast g-set g-counter pn-counter lin-kv kafka txn-rw-register txn-list-append".split(" ");
   const stops = ["loop", "panic", "deadlock", "grow", "flood", "rubbish", "exit"];
   const cases = [...workloads.map((name) => [name, "file"]), ...stops.map((flaw) => ["echo", flaw])];
-  // Each starts a worker, so only the long tests take all.
-  const runs = sample(cases, "broadcast", "echo,loop").map(([workload, flaw]) => {
+  // Each starts a worker, so only the long tests take all. The step `page-engines` has the ways to stop.
+  const runs = sample(cases, "broadcast").map(([workload, flaw]) => {
     const wasm = Buffer.from(plain);
     wasm.write(`${workload} ${flaw}`, wasm.indexOf("SWITCH=.") + "SWITCH=".length);
     writeFileSync(bin, wasm);

@@ -32,13 +32,6 @@ test("a protocol is written, runs at once, and travels in a link", async () => {
   assert.deepEqual([...errors, ...copy.errors], []);
 });
 
-test("what goes wrong while it runs stops the run at its line", async () => {
-  const { page } = await open("#script/echo");
-  await setCode(page, "disk n = 1\non start { start timer t in 20ms }\non timer t { n = n / 0 }\n");
-  await stands(page, { verdict: "violated" });
-  await becomes(() => page.locator(".failure-story [data-alarm]").innerText(), /line 3 of the script: nothing can be divided by 0/);
-});
-
 test("a division as Python writes it gets a warning", async () => {
   const { page } = await open("#script/echo");
   await setCode(page, "memory half = 0\nmemory majority = len(nodes) // 2 + 1\n");

@@ -40,7 +40,7 @@ const cutOff = (page) =>
     return [...list.querySelectorAll("text")].filter((it) => isOutside(it.getBoundingClientRect())).map((it) => it.textContent);
   });
 
-test("a failure opens as a diagram, is said once, and keys walk its steps", async () => {
+test("a failure opens as a diagram and is said once, keys walk its steps, and the cluster marks the conflict only once it is there", async () => {
   const { page, errors } = await failed(TWO_LEADERS);
   assert.deepEqual((await page.locator(".story-heads text").allTextContents()).sort(), ["n1", "n2", "n3"]);
   assert.equal(await page.locator("[data-alarm]").count(), 1);
@@ -54,6 +54,13 @@ test("a failure opens as a diagram, is said once, and keys walk its steps", asyn
   }
   await becomes(lit, (lines) => lines.length > 0 && lines.join() !== atEnd);
   assert.deepEqual([await cutOff(page), await violations(page), errors], [[], [], []]);
+
+  await steps(page).last().click();
+  await page.keyboard.press("1");
+  const marks = page.locator(".node-row > .item-no");
+  await becomes(async () => (await marks.allInnerTexts()).join(), /leader[^]*leader/);
+  await steps(page).first().click();
+  await becomes(() => marks.count(), 0);
 });
 
 test("a fold opens and closes by mouse, touch and keys, and walking follows the rows in view", async () => {
@@ -118,15 +125,6 @@ test("a lab's story stands beside the code, and the run stands at its last step 
   await becomes(() => run(page), (now) => Number(now.events) > Number(events));
 });
 
-test("the cluster marks the conflicting values only once they are there", async () => {
-  const { page } = await failed(TWO_LEADERS);
-  await page.keyboard.press("1");
-  const marks = page.locator(".node-row > .item-no");
-  await becomes(async () => (await marks.allInnerTexts()).join(), /leader[^]*leader/);
-  await steps(page).first().click();
-  await becomes(() => marks.count(), 0);
-});
-
 test("the steps play by themselves, and the story gives way to the whole run and comes back", async () => {
   const { page, errors } = await failed(TWO_LEADERS);
   await press(page, "Play the steps");
@@ -142,12 +140,6 @@ test("the steps play by themselves, and the story gives way to the whole run and
   assert.deepEqual(errors, []);
 });
 
-test("the story of a known bug offers to replay the run with the rule", async () => {
-  const { page } = await failed(TWO_LEADERS);
-  await press(page, "Switch the rule on");
-  await page.locator('.break [data-outcome="holds"]').waitFor();
-});
-
 test("while the worker searches, the page shows progress and the contradiction", async () => {
   let load;
   const mayLoad = new Promise((resolve) => (load = resolve));
@@ -159,13 +151,16 @@ test("while the worker searches, the page shows progress and the contradiction",
   await steps(page).first().waitFor();
 });
 
-test("the story is saved as SVG and copied as Mermaid", async () => {
+test("the story is saved as SVG, is copied as Mermaid, and offers to replay a known bug with the rule", async () => {
   const { page, errors } = await failed(TWO_LEADERS, { permissions: ["clipboard-read", "clipboard-write"] });
   const [file] = await Promise.all([page.waitForEvent("download"), press(page, "Save as SVG")]);
   const svg = readFileSync(await file.path(), "utf8");
   assert.equal(svg.match(/class="seq-band/g).length, await steps(page).count());
   await press(page, "Copy as Mermaid");
   await becomes(() => page.evaluate(() => navigator.clipboard.readText()), /^```mermaid\nsequenceDiagram[^]*->>[^]*```\n$/);
+
+  await press(page, "Switch the rule on");
+  await page.locator('.break [data-outcome="holds"]').waitFor();
   assert.deepEqual(errors, []);
 });
 

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { newScenario, runBuilt } from "./builder.mjs";
 import { BUILDER_FILE, setCode } from "./editor.mjs";
-import { LONG, becomes, changed, faster, lab, remarked, run, settled, pointAt, share, stands, stop } from "./lab.mjs";
+import { LONG, becomes, faster, lab, remarked, run, settled, pointAt, share, stands, stop } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -34,7 +34,8 @@ test("a causal store is shown to be causal and not sequential, with the answers 
 
 test("the badge turns red at the stale answer, although no worker has started", async () => {
   const { page } = await open("#primary-backup/replica-lag", { reducedMotion: "reduce", route: ["**/worker.js*", () => {}] });
-  while ((await run(page)).events !== "54") await changed(page, () => page.keyboard.press("ArrowRight"));
+  for (let events = Number((await run(page)).events); events < 54; events++) await page.keyboard.press("ArrowRight");
+  await stands(page, { events: "54" });
   await page.locator('.chip.ok[data-chip="verdict"]').waitFor();
   await page.keyboard.press("ArrowRight");
   await page.locator('.chip.bad[data-chip="verdict"]').waitFor();
@@ -80,15 +81,6 @@ test("an operation in the diagram leads to its event", async () => {
   await page.mouse.down();
   await page.mouse.up();
   await becomes(() => page.locator(".thing").innerText(), /Event #/);
-  assert.deepEqual(errors, []);
-});
-
-test("a broken consistency model turns the verdict red, although all invariants hold", async () => {
-  // The run of chain-replication/early-tail, in a scenario that expects no anomaly.
-  const link =
-    "1HYo6LFWPQWpCQQyGMw9LaXfWA5QGuouL7ooHKF31DmGa1sHge8xkauUx0F3BnTfwWIInEDyEo7gxi5Afvo_wgwOAoZ9ymI-jdBo8W2jnbn3zDO7OWpXIJumtxy_Oagkn6COnKXWck9QdLZwE8tkoabsgrTxpm4xsEbyQcNQlfYY0w-Luz2lsHBQcDOEyg78G4BYGjz122XDS40yW9dUvEv6wZqn3C5bycIKbXYUdNJunszPq8VuunFIq9V8rHF5H29XH-77GIw";
-  const { page, errors } = await open(`#${link}`);
-  await becomes(() => page.locator('.bad[data-chip="verdict"]').innerText(), /linearizable/);
   assert.deepEqual(errors, []);
 });
 

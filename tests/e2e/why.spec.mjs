@@ -50,29 +50,17 @@ test("who leads was voted for: asked of its role, step by step back, and what th
   assert.deepEqual(errors, []);
 });
 
-test("what is asked about is lit in the diagram, and fades again", async () => {
+test("a question is lit in the diagram, which keeps up with the run again when that is put away", async () => {
   const { page, errors } = await open("#raft/calm");
-  await play(page, 150);
+  await play(page, 600);
   await leader(page);
   const canvas = page.locator("#space-time");
   const before = await picture(page, canvas);
-  await ask(page, "volatile.role").focus();
-  await page.keyboard.press("Enter");
+  await ask(page, "volatile.role").click();
   await page.locator('[data-why="field"][aria-busy="false"]').waitFor();
   const lit = await repainted(page, canvas, before);
   await why(page).getByRole("button", { name: "Close this question" }).click();
   await repainted(page, canvas, lit);
-  assert.deepEqual(errors, []);
-});
-
-test("after a question is put away, the diagram keeps up with the run again", async () => {
-  const { page, errors } = await open("#raft/calm");
-  await play(page, 600);
-  await leader(page);
-  await ask(page, "volatile.role").click();
-  await page.locator('[data-why="field"][aria-busy="false"]').waitFor();
-  await picture(page, page.locator("#space-time"));
-  await why(page).getByRole("button", { name: "Close this question" }).click();
   await page.keyboard.press("Space");
   await becomes(() => run(page), ({ events }) => Number(events) > 900);
   const { time } = await stop(page);
