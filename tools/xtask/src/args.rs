@@ -34,13 +34,13 @@ cargo xtask test [WORD] [--quick | --all | --long] [--lint] [--only STEP]... [--
     --only STEP  run this step, of any tier or of lint
     --again      run also what has passed on the same inputs
     Steps: native, slow, page-native, wasmtime, go-programs, python-programs, mermaid, wasm-node, wasm-browser, page,
-    page-command, page-engines, manual, firefox, webkit, native-long, labs, lab-seeds, more-lab-seeds, twin,
+    page-command, manual, page-engines, firefox, webkit, native-long, labs, lab-seeds, more-lab-seeds, twin,
     own-protocol, libraries, cargo-test, trunk-serve, wasm-pack, page-released, size, bench
 
 cargo xtask lint [--only STEP]... [--skip STEP]... [--again]
     Runs the formatters and linters, and compares the public items with those of the latest release. The options are
     those of test.
-    Steps: fmt, javascript, workflows, clippy, shapes, rust-node, go-node, python-node, clippy-wasm
+    Steps: fmt, javascript, workflows, lock-files, clippy, shapes, rust-node, go-node, python-node, clippy-wasm
 
 cargo xtask bless
     Writes the recorded results anew: transcripts, hashes, links, tables of rules, missing rows of docs/bugs.md,
@@ -290,7 +290,7 @@ mod tests {
         ];
         let calls =
             workflows.iter().flat_map(|text| text.lines()).filter_map(|line| line.split_once("run: cargo xtask "));
-        assert_eq!(calls.map(|(_, call)| parsed(call)).collect::<Result<Vec<_>, _>>().map(|all| all.len()), Ok(5));
+        assert_eq!(calls.map(|(_, call)| parsed(call)).collect::<Result<Vec<_>, _>>().map(|all| all.len()), Ok(6));
         assert!(parsed("release attach v1").unwrap_err().contains("attach TAG FOLDER"));
     }
 

@@ -111,15 +111,25 @@ struct Runner<'a> {
 }
 
 impl Runner<'_> {
-    /// Cargo builds one thing at a time in a folder, and many steps leave a core idle. What is built for the browser has folders of
-    /// its own, so its steps run beside the others. Those that need both come last, so that none waits for Cargo's lock.
+    /// Cargo builds one thing at a time in a folder, and many steps leave a core idle. So two lists run side by side, twice,
+    /// and each pair takes about equally long (docs/building.md has the times).
     fn run_all(&self, due: &[Due]) -> Vec<Row> {
-        let (with_wasm, native): (Vec<&Due>, Vec<&Due>) =
-            due.iter().partition(|(step, _)| step.all_needs().any(|need| need == Need::WasmBindgen));
-        let (both, browser): (Vec<&Due>, Vec<&Due>) =
-            with_wasm.iter().partition(|(step, _)| step.builds.contains(&Build::Command));
+        let (mut native, mut browser, mut lints, mut with_command) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
+        for due @ (step, _) in due {
+            if steps::LINTS.iter().any(|lint| lint.name == step.name) {
+                lints.push(due);
+            } else if !step.all_needs().any(|need| need == Need::WasmBindgen) {
+                native.push(due);
+            } else if step.builds.contains(&Build::Command) {
+                with_command.push(due);
+            } else {
+                // What is built for the browser has folders of its own.
+                browser.push(due);
+            }
+        }
         let mut rows = self.side_by_side((&native, &browser));
-        rows.extend(self.side_by_side(both.split_at(both.len() / 2)));
+        // Only now, because the first native steps put a command without wasmtime in the place of the one that these use.
+        rows.extend(self.side_by_side((&lints, &with_command)));
         rows
     }
 

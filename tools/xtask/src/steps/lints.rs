@@ -6,7 +6,7 @@ use super::inputs::{COMPILED, FORMATTED, JAVASCRIPT, WORKFLOWS};
 use super::{Action, Step};
 use crate::project::Project;
 use crate::setup::{Need, WASM_TARGET};
-use crate::{programs, workflows};
+use crate::{lock_files, programs, workflows};
 
 /// In the order in which they run: the quick ones first, and `shapes` after `clippy`, whose results it uses.
 pub const LINTS: &[Step] = &[
@@ -26,10 +26,16 @@ pub const LINTS: &[Step] = &[
     Step::new("workflows", "no mistakes in the workflows for GitHub Actions", WORKFLOWS, Action::Look(workflows::lint))
         .needing(&[Need::Actionlint]),
     Step::new(
+        "lock-files",
+        "every Cargo.lock fits its manifests",
+        &[&["*Cargo.toml", "*Cargo.lock"]],
+        Action::Look(lock_files::lint),
+    ),
+    Step::new(
         "clippy",
         "no warnings natively, also in the example of somebody else's protocol",
         COMPILED,
-        Action::Lint(|project| clippy(project, &["--workspace"])),
+        Action::Lint(|project| clippy(project, &["--workspace", "--all-targets"])),
     ),
     Step::new(
         "shapes",
@@ -57,14 +63,18 @@ pub const LINTS: &[Step] = &[
         "clippy-wasm",
         "no warnings in what the browser runs",
         COMPILED,
-        Action::Lint(|project| clippy(project, &["-p", "netsplit", "-p", "netsplit-page", "--target", WASM_TARGET])),
+        Action::Lint(|project| {
+            // The page's unit tests are native, so `clippy` has checked them.
+            let targets = ["--lib", "--bins", "--test=*"];
+            clippy(project, &[&["-pnetsplit", "-pnetsplit-page", "--target", WASM_TARGET], &targets[..]].concat())
+        }),
     )
     .needing(&[Need::WasmTarget]),
 ];
 
-/// Clippy for all targets of the packages that `choice` names.
+/// Clippy for the packages and targets that `choice` names.
 pub fn clippy(project: &Project, choice: &[&str]) -> Command {
-    let mut command = project.command("cargo", &["clippy", "--all-targets"]);
+    let mut command = project.command("cargo", &["clippy"]);
     command.args(choice).args(["--", "-D", "warnings"]);
     command
 }

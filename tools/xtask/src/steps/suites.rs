@@ -104,19 +104,20 @@ pub const SUITES: &[Step] = &[
     .after(PAGE_AND_COMMAND)
     .in_tier(Tier::All),
     Step::new(
-        "page-engines",
-        "the page's two engines run programs as the command's do",
-        PAGE,
-        Action::Tests(page_engines, counts::libtest),
-    )
-    .needing(&[Need::Browser])
-    .after(PAGE_AND_COMMAND)
-    .in_tier(Tier::All),
-    Step::new(
         "manual",
         "the manual's examples print what it shows, and its plain pages work",
         MANUAL,
         Action::Tests(|project, options| Ok(page_tests(project, options, &OF_THE_MANUAL)), counts::node),
+    )
+    .needing(&[Need::Browser])
+    .after(PAGE_AND_COMMAND)
+    .in_tier(Tier::All),
+    // It needs Cargo, so it comes when the lints beside it have ended.
+    Step::new(
+        "page-engines",
+        "the page's two engines run programs as the command's do",
+        PAGE,
+        Action::Tests(page_engines, counts::libtest),
     )
     .needing(&[Need::Browser])
     .after(PAGE_AND_COMMAND)
@@ -203,7 +204,7 @@ pub const SUITES: &[Step] = &[
     .in_tier(Tier::Long),
     Step::new(
         "trunk-serve",
-        "`trunk serve` works without xtask",
+        "`trunk serve` gives the whole page in a fresh clone",
         WITHOUT_XTASK,
         Action::Tests(|project, options| Ok(page_tests(project, options, &["trunk-serve.mjs"])), counts::node),
     )
@@ -234,7 +235,10 @@ pub const SUITES: &[Step] = &[
         "the benchmarks beside peers compile without warnings",
         COMPILED,
         Action::Lint(|project| {
-            clippy(project, &["--manifest-path", PEER_BENCHES, "--target-dir", "target/bench", "--locked"])
+            clippy(
+                project,
+                &["--all-targets", "--manifest-path", PEER_BENCHES, "--target-dir=target/bench", "--locked"],
+            )
         }),
     )
     .needing(&[Need::Python])
