@@ -79,7 +79,10 @@ function retestEdits({ file, path }, { link }) {
 }
 
 function assertRightSolutionHolds(lab, { link }) {
-  const result = retest(link, solutionIn(lab, "solution.mjs").path);
+  const { path } = solutionIn(lab, "solution.mjs");
+  let result = retest(link, path);
+  // The runs of some labs are large. The answer then says how much work is enough, and that must be true.
+  if (result.answer === "too-few-runs") result = retest(link, path, "--work", result.text.match(/--work (\d+)/)[1]);
   assert.ok(["gone", "cannot-follow"].includes(result.answer), result.text);
 }
 

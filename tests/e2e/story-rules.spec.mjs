@@ -35,13 +35,15 @@ function refuses(link, complaint, doctor) {
   assert.match(brokenRules(link, story).join("\n"), complaint);
 }
 
-const fails = (name) => netsplit("run", "--quiet", name).includes("verdict: fails");
+/** An exercise opens unsolved, and may only miss an expectation, of which there is no story. */
+const isExercise = (name) => /^exam = /m.test(netsplit("show", name));
+const needsStory = (name) => WITH_STORY.includes(name) || (netsplit("run", "--quiet", name).includes("verdict: fails") && !isExercise(name));
 
 for (const name of sample(GALLERY, ...WITH_STORY)) {
   test(`if ${name} fails, it has a story that keeps the rules`, () => {
     const story = storyOf(name);
     if (story) assert.deepEqual(brokenRules(name, story), []);
-    else assert.ok(!WITH_STORY.includes(name) && !fails(name), "it has no story");
+    else assert.ok(!needsStory(name), "it has no story");
   });
 }
 
