@@ -20,7 +20,7 @@ const crash = (page) => changed(page, () => page.locator("[data-try]").first().c
 
 test("branches are named after what they began with, renamed and forgotten", async () => {
   const { page, errors } = await open("#raft/calm");
-  await play(page, 100);
+  await play(page, 300);
   await goBack(page, 0.25);
   await crash(page);
   const name = lanes(page).nth(1).locator("input");
@@ -67,7 +67,7 @@ test("only the latest undo keeps a branch", async () => {
 
 test("an intervention in the past begins a branch, and a link carries all branches", async () => {
   const { page, errors } = await open("#raft/calm");
-  const before = await play(page, 100);
+  const before = await play(page, 300);
   await goBack(page, 0.25);
   const { hash } = await crash(page);
   await becomes(() => page.url(), /#2/);
