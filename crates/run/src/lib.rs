@@ -9,6 +9,7 @@ pub mod check;
 pub mod clients;
 pub mod course;
 pub mod edit;
+mod exercise_digest;
 mod expectation;
 pub mod fault_budget;
 mod faults;
@@ -122,6 +123,7 @@ pub mod internal {
 }
 
 pub use check::Unplayable;
+pub use exercise_digest::exercise_digest;
 pub use link::{Link, Selection, View};
 pub use model::{Expectation, Prose, Scenario, Workload};
 pub use open::{Opened, Verdict, locals, open, open_link, open_to_judge, open_unhashed};

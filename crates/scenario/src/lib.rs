@@ -33,9 +33,9 @@ pub use netsplit_run::internal;
 pub use netsplit_run::{
     Cursor, Expectation, JUDGED_WITHIN, LONGEST_RUN, Link, MailNow, NodeNow, OpNow, Opened, Outcome, Problem, Progress,
     Prose, Recorded, Refusal, Scenario, Selection, Session, StateNow, TimerNow, Tree, Unplayable, Verdict, View,
-    Workload, branches, catalogue, check, clients, course, edit, fault_budget, file, form, gallery, link, locals,
-    model, names, open, open_link, open_to_judge, open_unhashed, problem, program, rules, script, settings, sites,
-    state, tolerance, transactions, tree, verdicts,
+    Workload, branches, catalogue, check, clients, course, edit, exercise_digest, fault_budget, file, form, gallery,
+    link, locals, model, names, open, open_link, open_to_judge, open_unhashed, problem, program, rules, script,
+    settings, sites, state, tolerance, transactions, tree, verdicts,
 };
 pub use netsplit_study::{Curve, curve, find, flaws, moments, search, sweep, synonyms, tag, transcript, vary};
 pub use session_ext::SessionExt;

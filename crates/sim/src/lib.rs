@@ -112,6 +112,7 @@ pub mod recorder;
 pub mod recording;
 mod remark;
 mod sites;
+mod stored;
 mod subset;
 pub mod time;
 pub mod topology;

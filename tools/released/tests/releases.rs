@@ -1,5 +1,6 @@
 //! The tests of all releases, as one program, so that the crates are linked once. Only `release_e8a9767` has its own.
 
+mod encodings;
 mod hashes;
 mod release_04eb2862;
 mod release_3d5d598;

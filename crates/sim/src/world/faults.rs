@@ -13,6 +13,7 @@ use crate::intervention::Intervention;
 use crate::network::Network;
 use crate::process::{Input, Protocol};
 use crate::recorder::{Ending, Kind, Recorder, Sent};
+use crate::stored;
 use crate::time::{Span, Time};
 use std::sync::Arc;
 
@@ -42,7 +43,7 @@ impl<P: Protocol> World<P> {
         self.of_instant += 1;
         record.event(event, self.now, first, EventId::NONE, Kind::Fault(what, &aim));
         self.alter(what, &aim, record);
-        self.seal(event, first, digest(what));
+        self.seal(event, first, stored::digest(what));
         event
     }
 

@@ -6,11 +6,8 @@
 use super::origin::Origin;
 use super::sites;
 use crate::app::state::editor::code::key_of;
-use netsplit_scenario::internal::exam::as_written;
 use netsplit_scenario::internal::lab::{LabFile, SiteLab};
-use netsplit_scenario::{Scenario, gallery};
-use netsplit_script::token::{Kind, tokens};
-use netsplit_sim::digest::digest;
+use netsplit_scenario::{Scenario, exercise_digest, gallery};
 use netsplit_study::internal::SitePath;
 
 /// One version of an exercise or a lab.
@@ -152,19 +149,4 @@ impl Exam {
 
 fn number(key: &str) -> usize {
     sites::recall(key).and_then(|text| text.parse().ok()).unwrap_or(0)
-}
-
-/// A digest of the exam without its comments and layout, and of the scenario around it.
-fn exercise_digest(scenario: &Scenario) -> u64 {
-    let exam = as_written(scenario);
-    let code = tokens(&exam).into_iter().filter(|token| token.kind != Kind::Comment);
-    let mut text: String = code.flat_map(|token| [if token.first { "\n" } else { " " }, token.of(&exam)]).collect();
-    // An exercise without a name has no original. Its student goes on in a failing run, with other faults and requests.
-    if !scenario.name.is_empty() {
-        let Scenario { name, prose, prose_zh, seed, pace, .. } = Scenario::new("");
-        let mut around = Scenario { name, prose, prose_zh, seed, pace, ..scenario.clone().with_script("") };
-        around.config.remove("exam");
-        text += &serde_json::to_string(&around).unwrap_or_default();
-    }
-    digest(text.as_str())
 }
