@@ -6,16 +6,15 @@ mod entry;
 
 use crossing::{declared, error, list, own, time, timed, whole};
 use js_sys::Reflect;
-use netsplit_scenario::branches::Branches;
-use netsplit_scenario::session::{Cursor, Progress, Session};
-use netsplit_scenario::{
-    JUDGED_WITHIN, Link, MailNow, NodeNow, OpNow, Scenario, Verdict, View, catalogue, file, gallery, link, open,
-    open_link, verdicts,
+use netsplit_analysis::curve::{Curve, curves};
+use netsplit_analysis::performance::{LIMIT, measure, report};
+use netsplit_run::branches::Branches;
+use netsplit_run::{
+    Cursor, JUDGED_WITHIN, Link, MailNow, NodeNow, OpNow, Progress, Scenario, Session, Verdict, View, catalogue, file,
+    gallery, link, open, open_link, verdicts,
 };
 use netsplit_sim::trace::{EventRow, What};
 use netsplit_sim::{EventId, Evidence, MsgId, MsgName, NodeId, Span, Violation};
-use netsplit_study::curve::{Curve, curves};
-use netsplit_study::performance::{LIMIT, measure, report};
 use serde_json::{Value, json};
 use wasm_bindgen::prelude::*;
 

@@ -12,6 +12,6 @@ extern "C" {
 }
 
 fn main() {
-    netsplit_page::worker::internal::wait_with(settled);
+    netsplit_page::worker::wait_with(settled);
     netsplit_page::app::start();
 }

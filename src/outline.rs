@@ -2,18 +2,19 @@
 //! (tools/xtask/site). It asks the page's own program, in Node.js, so nothing is compiled a second time.
 
 use crate::app::stage::figures::{self, Figure, Format};
-use crate::draw::{Language, Palette};
+use netsplit_draw::{Language, Palette};
 use netsplit_protocols::About;
 use netsplit_protocols::subjects::subjects;
-use netsplit_scenario::internal::parse_reading;
-use netsplit_scenario::{Scenario, Session, gallery};
+use netsplit_run::file::parse_reading;
+use netsplit_run::lesson::Aids;
+use netsplit_run::{Scenario, Session, gallery};
 use netsplit_script::token::Kind;
 use netsplit_sim::Span;
-use netsplit_study::internal::course::{self, CHAPTERS};
-use netsplit_study::internal::{Address, best_scenarios};
-use netsplit_study::lesson::internal::Direction;
-use netsplit_study::lesson::internal::notes::{self, Note, Notes};
-use netsplit_study::lesson::{self, Aids, Step};
+use netsplit_teaching::address::Address;
+use netsplit_teaching::course::CHAPTERS;
+use netsplit_teaching::lesson::notes::{Note, Notes};
+use netsplit_teaching::lesson::{Direction, Step, notes};
+use netsplit_teaching::{best_scenarios, course, lesson};
 use netsplit_text::Bilingual;
 use serde_json::{Value, json};
 use wasm_bindgen::prelude::*;
@@ -123,7 +124,7 @@ fn protocol(about: &'static About) -> Value {
         let (en, zh) = (&scenario.prose, scenario.prose_zh.as_ref().unwrap_or(&scenario.prose));
         json!({ "name": scenario.name, "title": [en.title, zh.title], "watch": [en.watch, zh.watch] })
     });
-    let lessons = lesson::internal::of_protocol(about.name).filter_map(Address::of_lesson);
+    let lessons = lesson::of_protocol(about.name).filter_map(Address::of_lesson);
     json!({
         "name": about.name,
         "title": pair(about.title),
@@ -173,7 +174,7 @@ pub fn notes_outline(text: &str) -> Result<String, JsError> {
         "notes": told,
         "hasRule": file.with_rule.is_some(),
         "next": file.next.clone().or_else(|| best_scenarios::after(name).map(|it| it.full_name())),
-        "puzzle": bugs.first().and_then(|bug| lesson::internal::puzzle_of_bug(protocol, bug)).map(|name| Address::Puzzle(name).to_string()),
+        "puzzle": bugs.first().and_then(|bug| lesson::puzzle_of_bug(protocol, bug)).map(|name| Address::Puzzle(name).to_string()),
     });
     Ok(outline.to_string())
 }

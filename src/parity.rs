@@ -1,8 +1,8 @@
 //! The same hashes everywhere. `tests/parity/expected.txt` holds them: the native test here writes that file when asked to
 //! (NETSPLIT_BLESS=1), and the released program must come to the same in Node.js and in Chromium (tests/e2e/parity.spec.mjs).
 
-use netsplit_scenario::{gallery, open};
-use netsplit_study::sweep::random_scenario;
+use netsplit_run::{gallery, open};
+use netsplit_search::sweep::random_scenario;
 use wasm_bindgen::prelude::*;
 
 /// How long each run is at most. The hash after the last event covers the state after every event before it.

@@ -4,8 +4,8 @@
 //! build: `cargo xtask bench diagram`.
 #![cfg(target_arch = "wasm32")]
 
-use netsplit::draw::{Asked, Glance, Now, Palette, SpaceTimeView, Surface, Thing};
-use netsplit_scenario::{Session, catalogue, file, open};
+use netsplit_draw::{Asked, Glance, Now, Palette, SpaceTimeView, Surface, Thing};
+use netsplit_run::{Session, catalogue, file, open};
 use netsplit_sim::{EventId, Time};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_test::{console_log, wasm_bindgen_test, wasm_bindgen_test_configure};

@@ -6,8 +6,8 @@
 #[path = "../src/parity.rs"]
 mod parity;
 
-use netsplit_scenario::{Expectation, Progress, gallery, open};
-use netsplit_study::internal::Conclusion;
+use netsplit_analysis::Conclusion;
+use netsplit_run::{Expectation, Progress, gallery, open};
 
 #[test]
 fn every_scenario_holds_unless_it_is_there_to_fail() {

@@ -101,7 +101,7 @@ async function stillName(names) {
   // The same question as in `is_front_page` (src/app/actions/shell/visit.rs).
   if (fragment === "") return isEmbedded ? undefined : "front";
   if (!/^\d/.test(fragment)) return names.find((name) => name === fragment && name.includes("/"));
-  // A link is a digit, and base64url of a checksum and a compressed run (crates/run/src/link/codec.rs).
+  // A link is a digit, and base64url of a checksum and a compressed run (crates/run/src/stored/link/codec.rs).
   const bytes = Uint8Array.from(atob(fragment.slice(1).replaceAll("-", "+").replaceAll("_", "/")), (letter) => letter.charCodeAt(0));
   const unpacked = new Blob([bytes.slice(CHECKSUM_BYTES)]).stream().pipeThrough(new DecompressionStream("deflate-raw"));
   // The scenario's name is near the beginning, after its length.

@@ -1,6 +1,6 @@
 //! Parses an intervention from a JavaScript object or from TOML, in the form of an entry of a scenario's timeline.
 
-use netsplit_scenario::{Scenario, Tree, file};
+use netsplit_run::{Scenario, Tree, file};
 use netsplit_sim::Intervention;
 use serde_json::Value;
 

@@ -1,6 +1,6 @@
 //! The icons: one set, drawn on a grid of 16 with lines of one weight.
 
-use netsplit_scenario::internal::faults::FaultIcon;
+use netsplit_run::faults::FaultIcon;
 use yew::prelude::*;
 
 macro_rules! icons {

@@ -23,11 +23,11 @@ impl<E: Localise> From<E> for ErrorMessage {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use netsplit_analysis::find::{Lexicon, Query};
     use netsplit_exchange::shiviz::read_file;
-    use netsplit_scenario::edit::{Change, edit};
-    use netsplit_scenario::{Scenario, file, link, open};
+    use netsplit_run::edit::{Change, edit};
+    use netsplit_run::{Scenario, file, link, open};
     use netsplit_sim::{NodeId, Topology};
-    use netsplit_study::find::{Lexicon, Query};
 
     /// Whether a text has Chinese characters and none of the commonest English words.
     fn is_chinese(text: &str) -> bool {

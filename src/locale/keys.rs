@@ -1,8 +1,8 @@
 //! The labels of the keys of scenario files: the protocols' settings, and their kinds of nodes.
 
 use super::Language;
-use netsplit_scenario::internal::Capabilities;
-use netsplit_study::internal::{PART_NAMES, SETTING_NAMES};
+use netsplit_analysis::{PART_NAMES, SETTING_NAMES};
+use netsplit_run::Capabilities;
 use netsplit_text::Words;
 
 fn chinese(table: &[Words], key: &str) -> Option<&'static str> {
@@ -32,8 +32,8 @@ pub(crate) fn part(protocol: &str, key: &str, language: Language) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use netsplit_scenario::catalogue::SCRIPT;
-    use netsplit_scenario::{catalogue, gallery, settings};
+    use netsplit_run::catalogue::{self, SCRIPT};
+    use netsplit_run::{gallery, settings};
 
     #[test]
     fn every_setting_and_part_of_a_protocol_has_a_chinese_name() {

@@ -7,9 +7,8 @@
 //! No JavaScript may lie between that export and the import that waits (`www/suspension.js`). So neither goes through
 //! the wrappers of `wasm-bindgen`.
 
-use netsplit_scenario::program::wasi::internal::Journal;
-use netsplit_scenario::program::wasi::{Boot, Input, Output, Refusal};
-use netsplit_scenario::program::{Instance, Interpreter, Loaded, install};
+use netsplit_program::{Instance, Interpreter, Loaded, install};
+use netsplit_run::program::wasi::{Boot, Input, Journal, Output, Refusal};
 use std::cell::{Cell, RefCell};
 use wasm_bindgen::prelude::*;
 

@@ -1,8 +1,9 @@
 //! Why a worker cannot do what it was asked to.
 
 use crate::locale::word;
-use netsplit_scenario::program::internal::javascript::RUNTIME;
-use netsplit_scenario::program::{self, wasi::Refusal};
+use netsplit_program::javascript::RUNTIME;
+use netsplit_run::program;
+use netsplit_run::program::wasi::Refusal;
 use netsplit_text::{Bilingual, Localise, told};
 use serde::{Deserialize, Serialize};
 

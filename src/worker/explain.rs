@@ -1,8 +1,7 @@
 //! Explains a failure of a linked run.
 
-use netsplit_scenario::{Link, Scenario, open_link};
-use netsplit_study::internal::{contradiction_of, explain_against};
-use netsplit_study::why::{Explanation, Failure};
+use netsplit_analysis::why::{Explanation, Failure, contradiction_of, explain_against};
+use netsplit_run::{Link, Scenario, open_link};
 use netsplit_text::Bilingual;
 use serde::{Deserialize, Serialize};
 
@@ -40,7 +39,7 @@ pub fn explain_link(task: &ExplainTask, tell: &mut dyn FnMut(ExplainNews)) -> Op
 #[cfg(test)]
 mod tests {
     use super::*;
-    use netsplit_scenario::{Progress, View, gallery, open};
+    use netsplit_run::{Progress, View, gallery, open};
 
     #[test]
     fn a_task_and_its_explanation_survive_the_way_to_the_worker_and_back() {

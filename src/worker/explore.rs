@@ -3,10 +3,11 @@
 //! Workers could share the visited states only with HTTP headers that a plain host does not send.
 
 use super::news::{Exploration, Extent, FoundRun, Gaps, Limits, Pace, Scope, SearchReport};
-use netsplit_explore::hunt::Hunter;
-use netsplit_explore::internal::{self as search, idle_warnings, why_exploration_not_green};
-use netsplit_explore::space::{self, Bounds, Explored, MOST_NODES, Standing};
-use netsplit_scenario::{Scenario, Unplayable, check::check, names};
+use netsplit_run::check::check;
+use netsplit_run::{Scenario, Unplayable, names};
+use netsplit_search::hunt::{Hunter, why_exploration_not_green};
+use netsplit_search::idle_warnings;
+use netsplit_search::space::{self, Bounds, Explored, MOST_NODES, Standing};
 use netsplit_text::{Bilingual, Localise};
 
 /// An exploration ends when its states take so many bytes. A telephone must have room for twice as much.
@@ -45,7 +46,7 @@ pub fn explore(
         tell(SearchReport::Explored(begun(Extent::TooLarge, limits)));
         return Ok(());
     }
-    let mut exploration = search::Exploration::new(about, base, bounds);
+    let mut exploration = netsplit_search::space::Exploration::new(about, base, bounds);
     let limits = Limits { requests: exploration.bounds.requests, timeouts, crashes: exploration.bounds.crashes };
     if let Some(text) = &constraint
         && let Err(bad) = exploration.constrain(text)?

@@ -2,14 +2,13 @@
 
 use super::news::{Pace, tell};
 use js_sys::Function;
-use netsplit_explore::internal::change::{ChangeProgress, ChangeSearch, Finding};
-use netsplit_scenario::file::document::written;
-use netsplit_scenario::internal::NO_MISTAKES;
-use netsplit_scenario::internal::edits::{Edit, edits};
-use netsplit_scenario::{Scenario, Session, Tree, open};
-use netsplit_study::internal::{OriginalRun, tell_failure};
-use netsplit_study::lesson::internal::notes::LONGEST_TITLE;
-use netsplit_study::why::Failure;
+use netsplit_analysis::why::{Failure, OriginalRun, tell_failure};
+use netsplit_run::edits::{Edit, edits};
+use netsplit_run::file::document::written;
+use netsplit_run::notes::LONGEST_TITLE;
+use netsplit_run::{Scenario, Session, Tree, open};
+use netsplit_script::script::NO_MISTAKES;
+use netsplit_search::hunt::change::{ChangeProgress, ChangeSearch, Finding};
 use netsplit_text::{Bilingual, told};
 use serde::{Deserialize, Serialize};
 use std::cell::RefCell;

@@ -2,10 +2,9 @@
 
 use super::news::tell;
 use js_sys::Function;
-use netsplit_explore::grade::{Exercise, Failure};
-use netsplit_explore::internal::{Answer, Assignment, Played};
-use netsplit_scenario::Scenario;
-use netsplit_scenario::internal::lab::{Costs, LabFile};
+use netsplit_run::Scenario;
+use netsplit_run::lab::{Costs, LabFile};
+use netsplit_search::grade::{Answer, Assignment, Exercise, Failure, Played};
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::JsError;
 

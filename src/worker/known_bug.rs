@@ -3,8 +3,8 @@
 use super::find::{FindNews, notes_of};
 use super::news::tell;
 use js_sys::Function;
-use netsplit_explore::internal::{BugReport, hunt_bug};
-use netsplit_scenario::{catalogue, link};
+use netsplit_run::{catalogue, link};
+use netsplit_search::hunt::{BugReport, hunt_bug};
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::JsError;
 

@@ -14,6 +14,7 @@ mod released;
 mod retest;
 mod test_outcome;
 
+pub use engine::wait_with;
 pub(crate) use error::WorkerError;
 pub(crate) use execute::{ExecutionNews, Goal, Order};
 pub(crate) use explain::{ExplainNews, ExplainTask, explain_link};
@@ -26,23 +27,9 @@ pub use released::{Coverage, Found, SearchNews};
 pub(crate) use retest::{RetestAnswer, RetestNews, RetestStage, RetestTask, RetestVerdict};
 pub(crate) use test_outcome::TestOutcome;
 
-/// For the page's `main` and `www/worker.js`. It may change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub use super::engine::wait_with;
-    use js_sys::{Function, JsString};
-    use wasm_bindgen::prelude::*;
-
-    /// [`work`](super::work) as an export that can be suspended.
-    #[wasm_bindgen]
-    pub fn take_task(task: JsString, say: Function) -> JsValue {
-        super::news::outcome(super::work(&String::from(task), &say))
-    }
-}
-
-use js_sys::Function;
-use netsplit_explore::hunt::{Hunter, Tally, Wanted};
-use netsplit_scenario::{JUDGED_WITHIN, OpNow, Scenario, catalogue, file, gallery, verdicts};
+use js_sys::{Function, JsString};
+use netsplit_run::{JUDGED_WITHIN, OpNow, Scenario, catalogue, file, gallery, verdicts};
+use netsplit_search::hunt::{Hunter, Tally, Wanted};
 use news::{Pace, tell};
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::prelude::*;
@@ -68,7 +55,7 @@ pub enum Task {
         part: u64,
         /// ...of so many.
         of: u64,
-        /// The [`FaultBudget`](netsplit_explore::hunt::FaultBudget) of faults, if it is not the usual one.
+        /// The [`FaultBudget`](netsplit_search::hunt::FaultBudget) of faults, if it is not the usual one.
         only: Option<String>,
         /// Whether every run is to be a branch of the scenario.
         branches: bool,
@@ -172,4 +159,10 @@ fn hunt(mut hunt: Hunter, base: &Scenario, runs: u64, say: &Function) -> Result<
 fn done(hunt: &Hunter) -> SearchReport {
     let Tally { runs, walks, events, reached } = hunt.done;
     SearchReport::Done { runs: runs + walks, events, reached, covered: hunt.covered() }
+}
+
+/// [`work`] as an export that can be suspended.
+#[wasm_bindgen]
+pub fn take_task(task: JsString, say: Function) -> JsValue {
+    news::outcome(work(&String::from(task), &say))
 }

@@ -1,11 +1,12 @@
 //! The progress reports and findings that a worker sends during a search.
 
 use js_sys::{Date, Function};
-use netsplit_explore::hunt::{Catch, Covered, Small};
-use netsplit_explore::internal::{Fixed, Growth, UnsentRequest};
-use netsplit_explore::space;
-use netsplit_scenario::Scenario;
-use netsplit_study::internal::{NetworkExcess, find_error, find_remark};
+use netsplit_analysis::tolerance::NetworkExcess;
+use netsplit_analysis::{find_error, find_remark};
+use netsplit_run::Scenario;
+use netsplit_search::hunt::{Catch, Covered, Small};
+use netsplit_search::space;
+use netsplit_search::space::{Fixed, Growth, UnsentRequest};
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::{JsError, JsValue};
 
@@ -74,7 +75,7 @@ pub enum SearchReport {
 /// A run in which what was looked for is so.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct FoundRun {
-    /// What is wrong in it, as [`Flaw::kind`](netsplit_study::flaws::Flaw::kind) has it; nothing if a condition was looked for.
+    /// What is wrong in it, as [`Flaw::kind`](netsplit_analysis::flaws::Flaw::kind) has it; nothing if a condition was looked for.
     pub kind: Option<String>,
     /// What that is about: an invariant, a consistency model, a condition.
     pub subject: String,

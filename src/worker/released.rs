@@ -41,7 +41,7 @@ pub struct Coverage {
 /// A run in which what was looked for is so.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Found {
-    /// What is wrong in it, as [`Flaw::kind`](netsplit_study::flaws::Flaw::kind) has it; nothing if a condition was looked for.
+    /// What is wrong in it, as [`Flaw::kind`](netsplit_analysis::flaws::Flaw::kind) has it; nothing if a condition was looked for.
     pub kind: Option<String>,
     /// What that is about: an invariant, a consistency model, a condition.
     pub subject: String,

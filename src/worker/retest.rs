@@ -2,11 +2,11 @@
 
 use super::news::{Pace, tell};
 use js_sys::Function;
-use netsplit_explore::internal::retest::{Answer, Retester, Stage};
-use netsplit_scenario::internal::held;
-use netsplit_scenario::{Scenario, program};
+use netsplit_run::Scenario;
+use netsplit_run::program::{self, held};
+use netsplit_search::retest::{Answer, Retester, Stage};
+use netsplit_search::sweep::link_to;
 use netsplit_sim::EventId;
-use netsplit_study::sweep::link_to;
 use netsplit_text::{Bilingual, Localise, told};
 use serde::{Deserialize, Serialize};
 

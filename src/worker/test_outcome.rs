@@ -1,8 +1,8 @@
 //! How a program's test ends. The worker knows that long before the page has played so far.
 
-use netsplit_explore::internal::why_not_passed;
-use netsplit_scenario::internal::lab::{Costs, costs};
-use netsplit_scenario::{Cursor, Session, program};
+use netsplit_run::lab::{Costs, costs};
+use netsplit_run::{Cursor, Session, program};
+use netsplit_search::grade::why_not_passed;
 use serde::{Deserialize, Serialize};
 
 /// The first violation of a test, or else its end.

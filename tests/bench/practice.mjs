@@ -6,7 +6,7 @@ import { launch } from "../e2e/browser.mjs";
 import { DIST, ROOT, openPage } from "../e2e/lab.mjs";
 import { serve } from "../e2e/server.mjs";
 
-const KINDS = readFileSync(join(ROOT, "crates/study/src/practice/kinds/digests.tsv"), "utf8").match(/^\S+/gm);
+const KINDS = readFileSync(join(ROOT, "crates/teaching/src/practice/kinds/digests.tsv"), "utf8").match(/^\S+/gm);
 /** Seeds of every size. */
 const SEEDS = [3, 41, 92, 117, 455, 789, 1290, 2361, 3172, 5099];
 const RUN = "raft/calm";

@@ -1,15 +1,14 @@
 //! In a browser: a session, links, and the models behind the drawings do what they do natively.
 
-use netsplit::draw::{Asked, ClusterView, Glance, Palette, SpaceTimeView, Surface, Thing, TimelineView};
-use netsplit_scenario::branches::Branches;
-use netsplit_scenario::session::Progress;
-use netsplit_scenario::{Link, Session, Verdict, View, gallery, link, open, open_link};
+use netsplit_draw::{Asked, ClusterView, Glance, Palette, SpaceTimeView, Surface, Thing, TimelineView};
+use netsplit_run::branches::Branches;
+use netsplit_run::{Link, Progress, Session, Verdict, View, gallery, link, open, open_link};
 use netsplit_sim::{Intervention, NodeId, Prominence, Span, Time};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_test::*;
 use web_sys::HtmlCanvasElement;
 
-#[path = "../../crates/study/tests/branches/walk.rs"]
+#[path = "../../crates/analysis/tests/branches/walk.rs"]
 mod walk;
 
 const SECOND: Time = Time(1_000_000_000);
@@ -93,7 +92,7 @@ fn drawings_show_what_is_there() {
     session.advance(SECOND, u32::MAX);
     let surface = Surface::new(canvas()).expect("a canvas");
     let palette = Palette::read();
-    let mut now = netsplit::draw::Now::default();
+    let mut now = netsplit_draw::Now::default();
     now.look(&*session);
     let asked = Asked::default();
     let glance = Glance::bare(&*session, &now, &asked);

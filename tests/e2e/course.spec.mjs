@@ -1,4 +1,4 @@
-// The way through Netsplit's course. crates/study/tests/course.rs tests what it lists, and teaching.spec.mjs a teacher's course.
+// The way through Netsplit's course. crates/teaching/tests/course.rs tests what it lists, and teaching.spec.mjs a teacher's course.
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";

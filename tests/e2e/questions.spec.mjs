@@ -1,4 +1,4 @@
-// Typing a question, and getting the run that answers it. crates/study/tests/search.rs tests the ranking.
+// Typing a question, and getting the run that answers it. crates/teaching/tests/search.rs tests the ranking.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

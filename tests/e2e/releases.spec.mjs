@@ -17,7 +17,7 @@ const XTASK = join(process.env.CARGO_TARGET_DIR ?? join(ROOT, "target"), `tool/x
 
 /** A link that a release has made of a scenario. */
 function released(commit, scenario) {
-  const rows = readFileSync(join(ROOT, `tools/released/tests/release_${commit}/links.tsv`), "utf8").split("\n");
+  const rows = readFileSync(join(ROOT, `tests/stored/release_${commit}/links.tsv`), "utf8").split("\n");
   return rows.find((row) => row.startsWith(`${scenario}\t`)).split("\t").at(-1);
 }
 

@@ -15,7 +15,7 @@ const { open } = lab();
 Object.assign(process.env, { NETSPLIT_SITE: DIST, NETSPLIT_ENGINE: "wasmi" });
 
 const CALM = { reducedMotion: "reduce" };
-const path = (name, release = "a5d4e88") => join(ROOT, `tools/released/tests/release_${release}`, name);
+const path = (name, release = "a5d4e88") => join(ROOT, `tests/stored/release_${release}`, name);
 const text = (name, release) => readFileSync(path(name, release), "utf8").trim();
 const code = (page) => () => codeOf(page);
 const passed = (page, levels, hasText) => page.locator(`.lab:has(.exercise[data-passed="${levels}"]) .editor-foot`, { hasText }).waitFor();

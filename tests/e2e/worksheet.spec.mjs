@@ -1,4 +1,4 @@
-// The worksheet. The tests of crates/study/src/practice check the problems themselves.
+// The worksheet. The tests of crates/teaching/src/practice check the problems themselves.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

@@ -12,13 +12,13 @@ mod values;
 pub use build::BuildArgs;
 use clap::{Args, CommandFactory, FromArgMatches, Parser, Subcommand};
 pub use grade::GradeArgs;
-use netsplit_check::formats::Format;
-use netsplit_check::workload::{Promise, Workload};
-use netsplit_scenario::fault_budget::{BudgetError, FaultBudget};
-use netsplit_scenario::internal::faults::POWER_CUT;
+use netsplit_analysis::find::Pattern;
+use netsplit_analysis::why::StateField;
+use netsplit_histories::formats::Format;
+use netsplit_histories::workload::{Promise, Workload};
+use netsplit_run::fault_budget::{BudgetError, FaultBudget};
+use netsplit_run::faults::POWER_CUT;
 use netsplit_sim::{Span, Time};
-use netsplit_study::find::Pattern;
-use netsplit_study::why::StateField;
 pub use practice::PracticeArgs;
 pub use retest::RetestArgs;
 pub use serve::{CourseArgs, OpenArgs, ServeArgs, SiteArgs};
@@ -682,7 +682,7 @@ pub struct CheckArgs {
     #[arg(long)]
     pub json: bool,
     /// Give up after this many steps
-    #[arg(long, value_name = "N", default_value_t = netsplit_scenario::program::maelstrom::internal::BUDGET.steps)]
+    #[arg(long, value_name = "N", default_value_t = netsplit_run::program::maelstrom::BUDGET.steps)]
     pub steps: u64,
     /// Give up when this many MiB of memory are used [default: 1024 beside the history itself]
     #[arg(long, value_name = "MIB")]

@@ -3,9 +3,9 @@
 use crate::input::InputError;
 use crate::threads::threads;
 use crate::{CommandError, ExitStatus, list, terminal};
-use netsplit_explore::hunt::effort_to_find;
-use netsplit_scenario::catalogue;
-use netsplit_study::sweep;
+use netsplit_run::catalogue;
+use netsplit_search::hunt::effort_to_find;
+use netsplit_search::sweep;
 use netsplit_text::words::quoted;
 use serde_json::json;
 use std::io::Write;

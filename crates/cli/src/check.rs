@@ -3,16 +3,16 @@
 use crate::args::{CheckArgs, Levels};
 use crate::explain::explain;
 use crate::{CommandError, ExitStatus, hints, history_file, models, remark};
-use netsplit_check::object::Unfit;
-use netsplit_check::verdict::Budget;
-use netsplit_check::workload::{Finding, History, Options, Promise, Refusal, Unread, Workload};
+use netsplit_histories::object::Unfit;
+use netsplit_histories::verdict::Budget;
+use netsplit_histories::workload::{Finding, History, Options, Promise, Refusal, Unread, Workload};
 use netsplit_text::line;
 use serde_json::json;
 use std::io::Write;
 use std::time::Instant;
 
 /// The memory of a search if nobody says, in MiB.
-const USUAL_MEMORY: usize = netsplit_scenario::program::maelstrom::internal::BUDGET.bytes >> 20;
+const USUAL_MEMORY: usize = netsplit_run::program::maelstrom::BUDGET.bytes >> 20;
 
 /// Judges files, a line for each and each consistency model. A file that cannot be judged does not keep others from it.
 pub fn check(how: &CheckArgs, out: &mut impl Write) -> Result<ExitStatus, CommandError> {

@@ -1,9 +1,8 @@
 //! Prints the evidence for a verdict on a history.
 
-use netsplit_check::formats::{Call, Contents, Value};
-use netsplit_check::internal::failed_update;
-use netsplit_check::verdict::{Because, Contradiction, Edge, Refutation, Verdict};
-use netsplit_check::workload::{Anomaly, Finding};
+use netsplit_histories::formats::{Call, Contents, Value, failed_update};
+use netsplit_histories::verdict::{Because, Contradiction, Edge, Refutation, Verdict};
+use netsplit_histories::workload::{Anomaly, Finding};
 use netsplit_text::line;
 use std::io::Write;
 
@@ -20,7 +19,6 @@ pub fn explain(finding: &Finding, contents: &Contents, out: &mut impl Write) -> 
             verdict
         }
         Finding::NothingJudged(why) => return writeln!(out, "  nothing was judged: {}", why.en),
-        _ => return Ok(()),
     };
     match verdict {
         Verdict::Holds { order: Some(order) } => list(out, "in this order, every answer is right", order, contents),

@@ -6,14 +6,15 @@ use crate::memory_limit::MemoryLimit;
 use crate::progress::{self, Status};
 use crate::threads::threads;
 use crate::{CommandError, ExitStatus, find_file, never_ran, patience, remark};
-use netsplit_explore::internal::{
-    BadConstraint, Exploration, Growth, NotGreen, Progress, UnsentRequest, why_exploration_not_green,
+use netsplit_analysis::tolerance::NetworkExcess;
+use netsplit_run::check::check;
+use netsplit_run::{Capabilities, faults, names};
+use netsplit_search::hunt::{NotGreen, why_exploration_not_green};
+use netsplit_search::space::shared::Progress;
+use netsplit_search::space::{
+    BadConstraint, Bounds, Exploration, Explored, Growth, MOST_NODES, Scope, Standing, UnsentRequest,
 };
-use netsplit_explore::space::{Bounds, Explored, MOST_NODES, Scope, Standing};
-use netsplit_scenario::internal::{Capabilities, faults};
-use netsplit_scenario::{check::check, names};
-use netsplit_study::internal::NetworkExcess;
-use netsplit_study::sweep::link_to;
+use netsplit_search::sweep::link_to;
 use netsplit_text::{Localise, grouped, line};
 use serde_json::json;
 use std::io::{IsTerminal, Write};

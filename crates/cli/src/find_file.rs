@@ -2,11 +2,12 @@
 
 use crate::input::InputError;
 use crate::{CommandError, output_file, saved_failure};
-use netsplit_scenario::fault_budget::FaultBudget;
-use netsplit_scenario::link::{decode, encode};
-use netsplit_scenario::program::{self, SAVED_ENDING};
-use netsplit_scenario::{Scenario, file, open};
-use netsplit_study::internal::{Conclusion, is_taken_over};
+use netsplit_analysis::Conclusion;
+use netsplit_analysis::assumptions::is_taken_over;
+use netsplit_run::fault_budget::FaultBudget;
+use netsplit_run::link::{decode, encode};
+use netsplit_run::program::SAVED_ENDING;
+use netsplit_run::{Scenario, file, open, program};
 use std::path::Path;
 
 /// The ending of the file for a run of this scenario.

@@ -2,9 +2,9 @@
 
 use crate::args::{CheckArgs, Levels};
 use crate::explain::{found, wrote};
-use netsplit_check::formats::{Call, Contents, Value};
-use netsplit_check::object::Object;
-use netsplit_check::workload::{History, Options, Promise, Workload};
+use netsplit_histories::formats::{Call, Contents, Value};
+use netsplit_histories::object::Object;
+use netsplit_histories::workload::{History, Options, Promise, Workload};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// What to try next, if anything.

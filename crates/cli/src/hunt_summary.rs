@@ -2,12 +2,11 @@
 
 use crate::args::Part;
 use crate::{ExitStatus, never_ran};
-use netsplit_explore::hunt::Covered;
-use netsplit_explore::internal::{
-    NeededFaults, NeverRepeated, NotGreen, evidence, runs_without_verdict, why_not_green,
+use netsplit_run::{Scenario, check, gallery};
+use netsplit_search::hunt::{
+    Covered, NeededFaults, NeverRepeated, NotGreen, evidence, runs_without_verdict, why_not_green,
 };
-use netsplit_scenario::{Scenario, check, gallery};
-use netsplit_study::internal::shrinking_gave_up;
+use netsplit_search::shrink::shrinking_gave_up;
 use netsplit_text::{Localise, line};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;

@@ -1,9 +1,9 @@
 //! Refuses a condition of the user's that names a field which no node shows.
 
 use crate::input::{Input, InputError};
-use netsplit_scenario::internal::Additions;
-use netsplit_scenario::program::internal::unshown;
-use netsplit_scenario::{Progress, Recorded, Scenario, Session, program};
+use netsplit_program::unshown;
+use netsplit_run::program::{self, Additions};
+use netsplit_run::{Progress, Recorded, Scenario, Session};
 
 /// Looks at a test that has been played. One that has failed or broken off may only lack the field because of that.
 pub fn require_fields(session: &dyn Session) -> Result<(), InputError> {

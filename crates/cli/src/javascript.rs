@@ -2,7 +2,8 @@
 
 use crate::io_error::describe;
 use crate::{input_files, remark, site};
-use netsplit_scenario::program::internal::javascript::{self, RUNTIME};
+use netsplit_program::javascript::RUNTIME;
+use netsplit_program::{add_runtime, has_runtime, javascript};
 use std::io::Read;
 use std::path::Path;
 
@@ -37,7 +38,7 @@ fn import(main: &Path, name: &str) -> Option<String> {
 
 /// Loads QuickJS from the site, unless that is done.
 pub fn provide_runtime() -> Result<(), String> {
-    if javascript::has_runtime() {
+    if has_runtime() {
         return Ok(());
     }
     let path =
@@ -48,5 +49,5 @@ pub fn provide_runtime() -> Result<(), String> {
     if !javascript::is_current_runtime(&runtime) {
         return Err(unusable("it is of another release, or damaged".to_owned()));
     }
-    javascript::add_runtime(&runtime).map_err(|_| unusable("it is damaged".to_owned()))
+    add_runtime(&runtime).map_err(|_| unusable("it is damaged".to_owned()))
 }

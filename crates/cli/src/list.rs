@@ -3,13 +3,13 @@
 
 use crate::input::{InputError, built_in_text, labs};
 use crate::{CommandError, ExitStatus, remark};
-use netsplit_explore::grade::Exercise;
 use netsplit_protocols::About;
-use netsplit_scenario::internal::{lab, sandbox_name};
-use netsplit_scenario::{catalogue, gallery};
-use netsplit_study::internal::{Address, Answer, Hit, QuestionIndex};
-use netsplit_study::lesson;
-use netsplit_study::lesson::internal::PUZZLES;
+use netsplit_run::sandbox::sandbox_name;
+use netsplit_run::{catalogue, gallery, lab};
+use netsplit_search::grade::Exercise;
+use netsplit_teaching::address::Address;
+use netsplit_teaching::questions::{Answer, Hit, QuestionIndex};
+use netsplit_teaching::{PUZZLES, lesson};
 use netsplit_text::words::{nearest, quoted};
 use serde_json::{Value, json};
 use std::io::{IsTerminal, Write};

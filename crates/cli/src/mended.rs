@@ -2,10 +2,10 @@
 //! because the find's faults no longer hit what they hit.
 
 use crate::input::Input;
-use netsplit_scenario::{Expectation, Progress, Scenario, Session, program};
+use netsplit_analysis::flaws::{Flaw, flaws};
+use netsplit_analysis::{Conclusion, displaced_fault};
+use netsplit_run::{Expectation, Progress, Scenario, Session, program};
 use netsplit_sim::{Bilingual, EventId, InterventionKind, Time};
-use netsplit_study::flaws::{Flaw, flaws};
-use netsplit_study::internal::{Conclusion, displaced_fault};
 
 /// The verdict on a run that may have other code than its own.
 pub struct Verdict {

@@ -1,10 +1,9 @@
 //! Warns of the timeline's entries that hit nothing. A run without its faults may hold for that reason alone.
 
 use crate::remark;
-use netsplit_scenario::internal::faults;
-use netsplit_scenario::{Session, Tree};
+use netsplit_analysis::{Miss, misses};
+use netsplit_run::{Session, Tree, faults};
 use netsplit_sim::{EventId, Intervention, MsgName, NodeId, Target};
-use netsplit_study::internal::{Miss, misses};
 
 /// The number of entries that get a line of their own.
 const MOST_NAMED: usize = 5;

@@ -3,8 +3,8 @@
 use crate::args::CheckArgs;
 use crate::history_file;
 use crate::input::InputError;
-use netsplit_check::verdict::Budget;
-use netsplit_check::workload::{History, Options, Workload};
+use netsplit_histories::verdict::Budget;
+use netsplit_histories::workload::{History, Options, Workload};
 use netsplit_text::line;
 
 /// A model refuses foreign operations before its search begins, so the search itself is cut short.

@@ -1,9 +1,10 @@
 //! How far a search looked: the lines and branches that none of its runs reached.
 
-use netsplit_explore::hunt::Covered;
-use netsplit_explore::internal::{IdleWarning, evidence, idle_warnings};
-use netsplit_explore::unreached::{Place, Unreached};
-use netsplit_scenario::Scenario;
+use netsplit_run::Scenario;
+use netsplit_script::IdleWarning;
+use netsplit_search::hunt::{Covered, evidence};
+use netsplit_search::idle_warnings;
+use netsplit_search::unreached::{Place, Unreached};
 use netsplit_text::{Localise, line};
 use serde_json::{Value, json};
 use std::io::Write;

@@ -2,9 +2,10 @@
 
 use crate::args::Only;
 use crate::input::InputError;
-use netsplit_scenario::Scenario;
-use netsplit_scenario::fault_budget::{FaultBudget, FaultKind};
-use netsplit_scenario::internal::faults::{has_power_cuts, plural};
+use netsplit_run::Scenario;
+use netsplit_run::fault_budget::{FaultBudget, FaultKind};
+use netsplit_run::faults::plural;
+use netsplit_run::program::has_power_cuts;
 
 /// The faults that were asked for. Refuses more than the scenario tolerates: a search without them would seem to have tried them.
 pub fn tolerated(only: Only, scenario: &Scenario) -> Result<FaultBudget, InputError> {

@@ -5,20 +5,19 @@ use crate::input::{self, Input, InputError};
 use crate::mended::Verdict;
 use crate::terminal;
 use crate::{CommandError, ExitStatus, find_file, mended, misses, remark};
-use netsplit_scenario::branches::Branches;
-use netsplit_scenario::check::TimelineSize;
-use netsplit_scenario::check::check;
-use netsplit_scenario::internal::NO_MISTAKES;
-use netsplit_scenario::internal::sometimes::{self, Sometimes};
-use netsplit_scenario::program::internal::ignored_locales;
-use netsplit_scenario::{Cursor, Link, Progress, Recorded, Scenario, Session, View, file, link as codec, script};
+use netsplit_analysis::Bodies;
+use netsplit_analysis::flaws::{Flaw, unfinished};
+use netsplit_analysis::performance::ledger::Ledger;
+use netsplit_analysis::performance::{Performance, measure_by, report};
+use netsplit_analysis::transcript::{Summary, Violated, tell_run};
+use netsplit_program::ignored_locales;
+use netsplit_run::branches::Branches;
+use netsplit_run::check::{TimelineSize, check};
+use netsplit_run::sometimes::Sometimes;
+use netsplit_run::{Cursor, Link, Progress, Recorded, Scenario, Session, View, file, link as codec, script, sometimes};
+use netsplit_script::script::NO_MISTAKES;
 use netsplit_sim::{EventId, Time};
-use netsplit_study::flaws::{Flaw, unfinished};
-use netsplit_study::internal::course;
-use netsplit_study::internal::{Bodies, tell_run};
-use netsplit_study::performance::ledger::Ledger;
-use netsplit_study::performance::{Performance, measure_by, report};
-use netsplit_study::transcript::{Summary, Violated};
+use netsplit_teaching::course;
 use serde_json::json;
 use std::io::Write;
 
@@ -58,7 +57,7 @@ pub fn run(how: &RunArgs, out: &mut impl Write) -> Result<ExitStatus, CommandErr
     }
     if let Some(path) = &how.save {
         let scenario = Scenario { until, ..input.scenario.clone() }.with_deeds(&input.interventions);
-        match netsplit_scenario::program::named(&scenario) {
+        match netsplit_run::program::named(&scenario) {
             Some(_) => find_file::write(path, &scenario, &of(&*session)?)?,
             // It may be too large for a link.
             None => crate::saved_failure::replace(path, file::print(&scenario).as_bytes())?,
@@ -134,7 +133,7 @@ fn sightings(session: &dyn Session) -> Vec<(String, Option<EventId>)> {
 
 /// Warns if the script's `moments` block makes a mistake in the events that a story up to `end` would tell.
 pub fn warn_of_moments(session: &dyn Session, end: EventId) {
-    if let Some(mistake) = netsplit_study::internal::mistake_in_moments(session, end) {
+    if let Some(mistake) = netsplit_analysis::why::mistake_in_moments(session, end) {
         remark(&format!("warning: {}", mistake.en));
     }
 }

@@ -3,9 +3,10 @@
 use crate::args::PracticeArgs;
 use crate::input::{self, InputError};
 use crate::{CommandError, ExitStatus};
-use netsplit_study::internal::practice::{Field, Form, KINDS, Picks, Quantity};
-use netsplit_study::internal::{Address, AddressError, course};
-use netsplit_study::lesson::plain;
+use netsplit_teaching::address::{Address, AddressError};
+use netsplit_teaching::course;
+use netsplit_teaching::lesson::plain;
+use netsplit_teaching::practice::{Field, Form, KINDS, Picks, Quantity};
 use netsplit_text::{Bilingual, Localise, Words, told, words};
 use serde_json::json;
 use std::io::Write;

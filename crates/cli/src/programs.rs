@@ -4,11 +4,11 @@
 
 use crate::io_error::describe;
 use crate::{input_files, javascript, remark};
-use netsplit_scenario::Scenario;
-use netsplit_scenario::internal::held;
-use netsplit_scenario::program::internal::javascript::{is_bundle, typescript_advice};
-use netsplit_scenario::program::{self, Digest, Instance, Interpreter, Loaded, wasi};
-use netsplit_wasi::internal::{Engine, start_in};
+use netsplit_program::javascript::{is_bundle, typescript_advice};
+use netsplit_program::{Digest, Instance, Interpreter, Loaded};
+use netsplit_run::Scenario;
+use netsplit_run::program::{self, held, wasi};
+use netsplit_wasi::{Engine, start_in};
 use std::io::Read;
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
@@ -87,7 +87,7 @@ impl Instance for Running {
         self.0.instructions()
     }
 
-    fn journal(&self) -> wasi::internal::Journal {
+    fn journal(&self) -> wasi::Journal {
         self.0.journal()
     }
 }

@@ -1,10 +1,9 @@
 //! Keeps a saved failure when another run is saved under its name. The failure may have taken hours to find.
 
 use crate::{CommandError, input, input_files, log_file, output_file, progress, remark};
-use netsplit_exchange::internal::RecordedTest;
-use netsplit_exchange::shiviz;
-use netsplit_scenario::Progress;
-use netsplit_study::internal::Conclusion;
+use netsplit_analysis::Conclusion;
+use netsplit_exchange::{RecordedTest, shiviz};
+use netsplit_run::Progress;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};

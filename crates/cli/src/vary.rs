@@ -5,10 +5,10 @@ use crate::input::{self, InputError};
 use crate::progress::{self, Bar};
 use crate::threads::threads;
 use crate::{CommandError, ExitStatus, output_file, remark};
+use netsplit_analysis::performance::chart::Style;
+use netsplit_analysis::vary::{Measured, Plan, Variation, values};
 use netsplit_plot::{Theme, svg};
-use netsplit_scenario::LONGEST_RUN;
-use netsplit_study::performance::chart::Style;
-use netsplit_study::vary::{Measured, Plan, Variation, values};
+use netsplit_run::LONGEST_RUN;
 use netsplit_text::line;
 use std::io::Write;
 

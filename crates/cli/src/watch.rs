@@ -6,7 +6,7 @@
 use crate::args::RunArgs;
 use crate::input::{self, InputError};
 use crate::{CommandError, ExitStatus, play, programs, remark, terminal};
-use netsplit_scenario::file;
+use netsplit_run::file;
 use netsplit_text::Printed;
 use std::io::Write;
 use std::path::Path;

@@ -1,4 +1,4 @@
-//! The consistency models by name. Protocols promise them and `netsplit-check` judges them; neither needs the other.
+//! The consistency models by name. Protocols promise them and `netsplit-histories` judges them; neither needs the other.
 
 use serde::{Deserialize, Serialize};
 

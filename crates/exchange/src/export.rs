@@ -4,12 +4,8 @@ pub use crate::format::ExportFormat;
 use crate::format::export_to;
 use crate::story::Extent;
 pub use crate::story::{Export, Story};
-use netsplit_scenario::Session;
+use netsplit_run::Session;
 use std::ops::Range;
-
-/// The first release's name for it.
-#[deprecated = "is called ExportFormat"]
-pub type Format = ExportFormat;
 
 /// The page holds an export in its memory.
 const MOST_BYTES: usize = 256 << 20;

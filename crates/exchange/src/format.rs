@@ -3,10 +3,10 @@
 
 use crate::story::{Extent, Selection, Story};
 use crate::{history, itf, jsonl, mermaid, perfetto, shiviz, svg};
+use netsplit_analysis::Conclusion;
 use netsplit_protocols::Words;
 use netsplit_protocols::about::words;
-use netsplit_scenario::{Cursor, LONGEST_RUN, Session};
-use netsplit_study::internal::Conclusion;
+use netsplit_run::{Cursor, LONGEST_RUN, Session};
 use netsplit_text::Printed;
 use std::io::{self, Write};
 use std::ops::Range;

@@ -3,14 +3,13 @@
 
 use crate::program_history::{self, Dialect, Event};
 use crate::story::Export;
-use netsplit_check::causal::StoreOperation;
-use netsplit_check::kv::{Input, Output};
-use netsplit_scenario::Session;
-use netsplit_scenario::program::maelstrom::{Record, Workload};
-use netsplit_scenario::verdicts::asked;
+use netsplit_histories::causal::StoreOperation;
+use netsplit_histories::kv::{Input, Output};
+use netsplit_run::Session;
+use netsplit_run::program::maelstrom::{Record, Workload};
+use netsplit_run::verdicts::asked;
 use netsplit_sim::EventId;
-use netsplit_text::internal::SharedSort;
-use netsplit_text::line;
+use netsplit_text::{SharedSort, line};
 use serde_json::{Value, json};
 
 /// Before one of [`STEPS`], it makes a text stand for a keyword of EDN.

@@ -2,11 +2,11 @@
 //! state after each event. Every integer is a `#bigint`, as the format has required since 2023-09-14.
 
 use crate::story::{Export, Selection, conclusion, title};
-use netsplit_scenario::state::tree_of_maps;
-use netsplit_scenario::{Recorded, Session};
+use netsplit_analysis::transcript::Transcript;
+use netsplit_run::state::tree_of_maps;
+use netsplit_run::{Recorded, Session};
 use netsplit_sim::trace::What;
 use netsplit_sim::{EventId, NodeId};
-use netsplit_study::transcript::Transcript;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -200,7 +200,7 @@ fn value(of: &Value, shape: &Shape) -> Value {
     }
 }
 
-/// The keys that mark a map and a set, as in `netsplit_scenario::state::tree_of_maps`.
+/// The keys that mark a map and a set, as in `netsplit_run::state::tree_of_maps`.
 const MAP: &str = "#map";
 const SET: &str = "#set";
 

@@ -1,9 +1,9 @@
 //! Exports a run as JSON Lines: one object for the run, one for each event, and one for the end.
 
 use crate::story::{Scene, Story};
+use netsplit_analysis::transcript::Told;
 use netsplit_sim::trace::{Fate, MessageRow, What};
 use netsplit_sim::{EventId, MsgId};
-use netsplit_study::transcript::Told;
 use serde_json::{Value, json};
 use std::io::{self, Write};
 use std::ops::Range;

@@ -20,18 +20,11 @@ mod story;
 mod svg;
 mod svg_phrase;
 
-#[allow(deprecated, reason = "programs written against the first release use it")]
-pub use export::Format;
 pub use export::{Export, ExportFormat, export};
+pub use format::export_to;
+pub use history::records_as_json_lines;
+pub use recorded_test::{NETWORK, OPERATION, RecordedTest, STDERR, VERDICT};
 pub use replay::Replay;
-
-/// For Netsplit's own crates. It may change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::format::export_to;
-    pub use crate::history::records_as_json_lines;
-    pub use crate::recorded_test::{NETWORK, OPERATION, RecordedTest, STDERR, VERDICT};
-    pub use crate::sequence::text::whole_words;
-    pub use crate::sequence::{Sequence, SequenceDrawing};
-    pub use crate::story::Extent;
-}
+pub use sequence::text::whole_words;
+pub use sequence::{Sequence, SequenceDrawing};
+pub use story::Extent;

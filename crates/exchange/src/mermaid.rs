@@ -2,9 +2,9 @@
 //! it was sent if it never arrived.
 
 use crate::story::{Export, Outcome, Scene, Story};
+use netsplit_analysis::message_text;
 use netsplit_sim::NodeId;
 use netsplit_sim::trace::{MessageRow, What};
-use netsplit_study::internal::message_text;
 use netsplit_text::line;
 use std::collections::BTreeSet;
 

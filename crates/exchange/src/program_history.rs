@@ -1,9 +1,9 @@
 //! The history of a program's test, as the events that Jepsen records for its workload.
 
-use netsplit_scenario::Session;
-use netsplit_scenario::program::maelstrom::{Micro, Op, Outcome, Record, Workload};
-use netsplit_scenario::program::{history, test_of};
-use netsplit_scenario::session::Recorded;
+use netsplit_program::history;
+use netsplit_run::program::maelstrom::{Micro, Op, Outcome, Record, Workload};
+use netsplit_run::program::test_of;
+use netsplit_run::{Recorded, Session};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 

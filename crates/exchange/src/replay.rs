@@ -2,19 +2,22 @@
 
 use crate::recorded_test::RecordedTest;
 use crate::shiviz::{Event, Execution, Mark};
-use netsplit_check::verdict::Level;
+use netsplit_analysis::find::Sight;
+use netsplit_analysis::flaws::TEST_PASSES;
+use netsplit_histories::verdict::Level;
 use netsplit_protocols::about::{Part, Role, words};
 use netsplit_protocols::{About, Invariant, Words};
-use netsplit_scenario::session::{AnyLog, MailNow, NodeNow, OpNow, Outcome, Recorded, Refusal, StateNow};
-use netsplit_scenario::{Cursor, LONGEST_RUN, Problem, Progress, Scenario, Session, Tree, Unplayable};
+use netsplit_run::session::AnyLog;
+use netsplit_run::{
+    Cursor, LONGEST_RUN, MailNow, NodeNow, OpNow, Outcome, Problem, Progress, Recorded, Refusal, Scenario, Session,
+    StateNow, Tree, Unplayable,
+};
 use netsplit_sim::causality::vector;
 use netsplit_sim::trace::Fate;
 use netsplit_sim::{
     Condition, EventId, Evidence, Face, Intervention, Localise, Manner, MsgId, Network, NodeId, Planned, Prominence,
     Span, Time, Trace, Violation, told,
 };
-use netsplit_study::find::Sight;
-use netsplit_study::internal::TEST_PASSES;
 use serde_json::{Map, Value};
 
 /// What is known of every log alike.
@@ -23,7 +26,7 @@ pub static LOG: About = ANY_LOG;
 static RECORDING: About = About { invariants: &[TEST, CLOCKS, COMPLETE], ..ANY_LOG };
 
 const ANY_LOG: About = About {
-    name: netsplit_scenario::internal::LOG,
+    name: netsplit_run::LOG,
     title: words("Log of a real system", "真实系统的日志"),
     summary: words(
         "Events of a real system, ordered by the vector clocks in its log.",

@@ -1,10 +1,10 @@
 //! The input and output of every exporter: part of a run with each event described, and the exported file.
 
-use netsplit_scenario::Session;
+use netsplit_analysis::transcript::{Told, Transcript, tell_event};
+use netsplit_analysis::{Bodies, Conclusion};
+use netsplit_run::Session;
 use netsplit_sim::trace::{EventRow, Fate, MessageRow};
 use netsplit_sim::{EventId, MsgId, NodeId};
-use netsplit_study::internal::{Bodies, Conclusion, tell_event};
-use netsplit_study::transcript::{Told, Transcript};
 use netsplit_text::line;
 use std::io::{self, Write};
 use std::ops::Range;

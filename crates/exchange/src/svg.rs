@@ -3,11 +3,10 @@
 
 use crate::story::{Outcome, Scene, Story};
 use crate::svg_phrase::{Labels, Phrase};
+use netsplit_analysis::picture;
 use netsplit_sim::trace::{MessageRow, What};
 use netsplit_sim::{InterventionKind, NodeId, Time};
-use netsplit_study::picture;
-use netsplit_text::internal::SharedSort;
-use netsplit_text::markup;
+use netsplit_text::{SharedSort, markup};
 use std::collections::BTreeMap;
 
 /// A longer picture is nothing that anybody can look at.

@@ -1,7 +1,7 @@
 //! Writes the items of messages and clocks as SVG, with the look that they have on the page in its light theme.
 
+use netsplit_analysis::picture::{tone, value_text};
 use netsplit_sim::card::{self, Item};
-use netsplit_study::picture::{tone, value_text};
 use netsplit_text::markup;
 
 /// How high a phrase is, in pixels.

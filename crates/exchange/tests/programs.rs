@@ -1,13 +1,11 @@
-//! A program outside this project, as it could be written against the first release: it judges histories, reads a log, and runs
-//! a process of its own. It is not to be changed, but to go on working.
-#![expect(deprecated, reason = "some types have other names today")]
+//! The crates as a library: it judges histories, reads a log, and runs a process of its own.
 
 mod histories {
-    use netsplit_check::formats::{self, Call, Event, Format, Position, Value};
-    use netsplit_check::object::{Object, Standard};
-    use netsplit_check::order::{Judging, Order};
-    use netsplit_check::verdict::{Budget, Level, Verdict};
-    use netsplit_check::{Effect, Model, Operation};
+    use netsplit_histories::formats::{self, Call, Event, Format, Position, Value};
+    use netsplit_histories::object::{Object, Standard};
+    use netsplit_histories::order::{Judging, Order};
+    use netsplit_histories::verdict::{Budget, Level, Verdict};
+    use netsplit_histories::{Effect, Model, Operation};
 
     const BUDGET: Budget = Budget { steps: 1_000_000, bytes: 1 << 28 };
 
@@ -109,7 +107,7 @@ INFO  jepsen.util - 2\t:ok\t:read\t1
 }
 
 mod logs {
-    use netsplit_exchange::shiviz::{Disorder, Flaw, read_file};
+    use netsplit_exchange::shiviz::{Disorder, LogError, read_file};
 
     #[test]
     fn a_log_is_read_or_refused() {
@@ -117,9 +115,9 @@ mod logs {
         let all = read_file(log, None, None).expect("a log");
         assert_eq!((all[0].hosts.len(), all[0].events.len(), all[0].edges()), (2, 3, 1));
         let stranger = read_file("x\na {\"a\":1,\"b\":1}", None, None);
-        assert!(matches!(stranger, Err(Flaw::Disorder(Disorder::UnknownHost { line: 1, .. }))));
+        assert!(matches!(stranger, Err(LogError::Disorder(Disorder::UnknownHost { line: 1, .. }))));
         let beyond = read_file("x\na {\"a\":1}\ny\nb {\"b\":1,\"a\":7}", None, None);
-        assert!(matches!(beyond, Err(Flaw::Disorder(Disorder::Beyond { found: 7, events: 1, .. }))));
+        assert!(matches!(beyond, Err(LogError::Disorder(Disorder::Beyond { found: 7, events: 1, .. }))));
     }
 }
 

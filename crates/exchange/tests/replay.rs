@@ -3,12 +3,12 @@
 use netsplit_exchange::export::{ExportFormat, export};
 use netsplit_exchange::shiviz::{Execution, read_file, read_marked};
 use netsplit_exchange::{Replay, export::Export};
-use netsplit_scenario::internal::Capabilities;
-use netsplit_scenario::{Cursor, Progress, Session, catalogue, gallery, open};
+use netsplit_run::gallery::base;
+use netsplit_run::{Capabilities, Cursor, Progress, Session, catalogue, gallery, open};
+use netsplit_search::sweep::generate;
 use netsplit_sim::draw::Seed;
 use netsplit_sim::trace::Fate;
 use netsplit_sim::{EventId, Intervention, NodeId, Time};
-use netsplit_study::sweep::{base, generate};
 
 /// Generated runs of all protocols, as logs.
 fn logs() -> impl Iterator<Item = Execution> {

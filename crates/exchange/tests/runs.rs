@@ -1,18 +1,18 @@
 //! Generated runs of every protocol in every format: read again where there is a reader, else held against the format's rules.
 
-use netsplit_check::formats;
-use netsplit_check::object::{Object, Standard};
-use netsplit_check::verdict::{Budget, Verdict};
 use netsplit_exchange::export::ExportFormat;
-use netsplit_exchange::internal::{Extent, export_to};
 use netsplit_exchange::shiviz::{Execution, read_file};
-use netsplit_exchange::{Export, export};
-use netsplit_scenario::verdicts::judge;
-use netsplit_scenario::{Session, catalogue, file, open};
+use netsplit_exchange::{Export, Extent, export, export_to};
+use netsplit_histories::formats;
+use netsplit_histories::object::{Object, Standard};
+use netsplit_histories::verdict::{Budget, Verdict};
+use netsplit_run::gallery::base;
+use netsplit_run::verdicts::judge;
+use netsplit_run::{Session, catalogue, file, open};
+use netsplit_search::sweep::generate;
 use netsplit_sim::causality::past;
 use netsplit_sim::trace::{EventRow, Fate, What};
 use netsplit_sim::{EventId, MsgId, NodeId, Trace};
-use netsplit_study::sweep::{base, generate};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
@@ -26,7 +26,7 @@ fn runs() -> impl Iterator<Item = Box<dyn Session>> {
         let mut session = open(generate(&base(about), nth as u64)).expect("it can be played");
         while session.cursor().events < EVENTS {
             let room = EVENTS - session.cursor().events;
-            if session.advance(session.scenario().until, room) == netsplit_scenario::Progress::Reached {
+            if session.advance(session.scenario().until, room) == netsplit_run::Progress::Reached {
                 break;
             }
         }

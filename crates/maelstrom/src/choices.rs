@@ -1,6 +1,6 @@
 //! The things that a test chooses by name: workloads, topologies, consistency models and services.
 
-use netsplit_check::transactions::Isolation;
+use netsplit_histories::transactions::Isolation;
 use netsplit_text::{Bilingual, told};
 use serde::{Deserialize, Serialize};
 

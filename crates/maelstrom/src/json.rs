@@ -2,8 +2,8 @@
 //!
 //! The input must be valid JSON without white space around it; every part that comes out is, too.
 
-use netsplit_check::formats::Value;
-use netsplit_text::internal::SharedSort;
+use netsplit_histories::formats::Value;
+use netsplit_text::SharedSort;
 use serde::Deserialize;
 use serde_json::value::RawValue;
 use std::borrow::Cow;

@@ -49,28 +49,23 @@ mod statistics;
 mod values;
 
 pub use address::Address;
+pub use again::Repeater;
 pub use body::{Body, NoMessage};
 pub use choices::{Consistency, ServiceKind, Topology, Workload};
+pub use choices::{workload_choices, workload_name};
 pub use client::{Client, Step};
+pub use flood::Repeats;
+pub use judge::{BUDGET, Missing, finding, is_too_hard, judge_excusing_outages, missing};
 pub use judge::{Finding, Report, judge, judge_within};
 pub use message::Message;
+pub use op::as_received;
 pub use op::{Micro, Op};
 pub use outcome::{Flaw, Outcome};
 pub use random::Random;
+pub use record::clause;
 pub use record::{Moment, Record};
 pub use schedule::Planned;
 pub use service::Service;
 pub use settings::Test;
+pub use settings::{MOST_NODES, usual_timeout};
 pub use statistics::{Quantiles, Statistics, Traffic};
-
-/// For Netsplit's own crates. It may change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::again::Repeater;
-    pub use crate::choices::{workload_choices, workload_name};
-    pub use crate::flood::Repeats;
-    pub use crate::judge::{BUDGET, Missing, finding, is_too_hard, judge_excusing_outages, missing};
-    pub use crate::op::as_received;
-    pub use crate::record::clause;
-    pub use crate::settings::{MOST_NODES, usual_timeout};
-}

@@ -48,7 +48,6 @@ pub enum Outcome {
 /// What is wrong with an answer.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
 pub enum Flaw {
     /// Its type does not answer a request of this type.
     Kind(&'static str),

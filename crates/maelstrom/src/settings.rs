@@ -23,7 +23,6 @@ const MOST_REQUESTS: u64 = 1_000_000;
 
 /// The settings of a test. Times are microseconds.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Test {
     /// What the clients ask for.
     pub workload: Workload,

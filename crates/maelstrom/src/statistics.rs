@@ -28,7 +28,6 @@ impl Traffic {
 
 /// A distribution of times, in microseconds.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Quantiles {
     /// The median; the greater one, if there are two.
     pub median: u64,
@@ -67,7 +66,6 @@ fn milliseconds(micros: u64) -> String {
 
 /// The figures of a test. The set-up is no operation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Statistics {
     /// The operations that were begun.
     pub operations: u64,

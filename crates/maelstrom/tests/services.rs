@@ -1,9 +1,9 @@
 //! The services keep their promises, and no stronger ones.
 
 use crate::{body, random};
-use netsplit_check::kv::{Input, Key, Output};
-use netsplit_check::verdict::{Budget, Level, Verdict};
-use netsplit_check::{Operation, store};
+use netsplit_histories::kv::{Input, Key, Output};
+use netsplit_histories::verdict::{Budget, Level, Verdict};
+use netsplit_histories::{Operation, store};
 use netsplit_maelstrom::{Address, Body, Message, Random, Service, ServiceKind};
 use std::hash::{DefaultHasher, Hash, Hasher};
 

@@ -7,13 +7,8 @@ mod axis;
 mod svg;
 
 pub use axis::{Axis, Tick};
+pub use svg::element;
 pub use svg::{Theme, size, svg};
-
-/// For Netsplit's own crates. It may change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::svg::element;
-}
 
 /// A plot.
 #[derive(Clone, PartialEq, Debug)]

@@ -7,8 +7,7 @@ use crate::launch::{Launch, disk_with};
 use crate::reasons::impossible;
 use netsplit_common::impossible::within;
 use netsplit_common::{Impossible, words};
-use netsplit_maelstrom::internal::workload_name;
-use netsplit_maelstrom::{Consistency, Test, Topology, Workload};
+use netsplit_maelstrom::{Consistency, Test, Topology, Workload, workload_name};
 use netsplit_sim::{Ratio, Span};
 use netsplit_wasi_types::Limits;
 use serde::de::IntoDeserializer;
@@ -23,7 +22,6 @@ const INSTRUCTION_LIMITS: std::ops::RangeInclusive<u64> = MILLION..=MILLION * MI
 /// What a scenario can set. The names and defaults are Maelstrom's.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "kebab-case")]
-#[non_exhaustive]
 pub struct Config {
     /// The name of the program's file.
     pub program: String,

@@ -26,9 +26,9 @@ use crate::shown::shows_state;
 use crate::silence::{Silence, SilenceWatch};
 use netsplit_common::any::AnyRecording;
 use netsplit_common::shared::flood::BOUNDED;
-use netsplit_maelstrom::internal::{as_received, judge_excusing_outages};
 use netsplit_maelstrom::{
-    self as maelstrom, Address, Finding, Moment, Outcome, Record, Report, Statistics, Test, Traffic,
+    self as maelstrom, Address, Finding, Moment, Outcome, Record, Report, Statistics, Test, Traffic, as_received,
+    judge_excusing_outages,
 };
 use netsplit_sim::trace::What;
 use netsplit_sim::{
@@ -50,7 +50,6 @@ const QUOTED_LINES: usize = 6;
 
 /// How a test went, as far as it is recorded.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Summary {
     /// The verdicts on the clients' history.
     pub report: Report,
@@ -66,7 +65,6 @@ pub struct Summary {
 
 /// A node whose program has stopped.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Stopped {
     /// The node.
     pub node: NodeId,

@@ -46,56 +46,40 @@ mod shown;
 mod silence;
 mod tracer;
 
+pub use about::line_prints;
 pub use about::{ABOUT, CLIENT, KEEPS_RUNNING, NODE, PROGRAM};
+pub use activity::Activity;
+pub use blocking::blocking_calls;
+pub use checks::answering::{LONGEST_WAIT, MustAnswer, unanswered};
+pub use checks::{Unshown, checked_fields};
 pub use config::Config;
+pub use config::millionths;
+pub use crash::{Effect, Loss};
+pub use deployment::{Checks, Rules};
 pub use entry::{MISSING, PROTOCOL};
 pub use execution::digest::{Digest, NotADigest};
 pub use execution::interpreter::{Instance, Interpreter, Loaded, add_program, executions, install, program_bytes};
+pub use execution::interpreter::{add_runtime, has_runtime};
+pub use execution::javascript;
 pub use execution::memo::{Outputs, collect_fresh, forget, misses, remember, take_fresh};
+pub use execution::tracing::code::{CallKind, EventCode, Guard, Handler, HandlerKind};
+pub use inspect::{
+    emptied_points, has_no_fault, has_power_cuts, is_waiting, latest_effects, replica, shows_log, variables,
+};
 pub use judge::{Stopped, Summary, history, summary};
+pub use judge::{
+    activity, blamed_index, doubt, first_stop, ignored_locales, invariant_conditions, invariant_fields, is_liveness,
+    lacking_names, lacks_service, loss_in, not_given, seen, silent_node, unserved, unshown,
+};
+pub use letter::label;
+pub use not_given::{Missing, advice_to_give};
+pub use own_invariant::split as name_and_condition;
+pub use own_request::{RequestForm, as_own};
 pub use processes::node::PRINTED;
+pub use protocol::{BEGIN_TIMER, WAKE_TIMER};
 pub use reasons::refused;
+pub use request::operation;
 pub use request::request;
-
-/// For Netsplit's own crates. It may change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::about::line_prints;
-    pub use crate::activity::Activity;
-    pub use crate::blocking::blocking_calls;
-    pub use crate::checks::Unshown;
-    pub use crate::checks::answering::{AskTimes, LONGEST_WAIT, MustAnswer, unanswered};
-    pub use crate::checks::checked_fields;
-    pub use crate::config::millionths;
-    pub use crate::crash::{Effect, Loss};
-    pub use crate::deployment::{Checks, Rules};
-    pub use crate::execution::javascript::lacking::{lacking_clause, lacking_remark};
-    pub use crate::execution::tracing::code::{
-        Call, CallKind, EventCode, Guard, Handler, HandlerKind, TimerName, VariableChange,
-    };
-    pub use crate::inspect::{
-        emptied_points, has_no_fault, has_power_cuts, is_waiting, latest_effects, replica, shows_log, variables,
-    };
-    pub use crate::judge::{activity, blamed_index, doubt, lacking_names, lacks_service, loss_in, unserved};
-    pub use crate::judge::{
-        first_stop, ignored_locales, invariant_conditions, invariant_fields, is_liveness, not_given, seen, silent_node,
-        unshown,
-    };
-    pub use crate::letter::label;
-    pub use crate::not_given::{Missing, advice_to_give};
-    pub use crate::own_invariant::split as name_and_condition;
-    pub use crate::own_request::{RequestForm, as_own};
-    pub use crate::protocol::{BEGIN_TIMER, WAKE_TIMER};
-    pub use crate::request::operation;
-    pub use crate::shown::{FIRST, LOG, LogEntry, ROLE, Replica, SHOWN_ROLES, TERM, shows_state};
-    pub use crate::silence::Silence;
-    pub use crate::tracer::{Tracer, code_up_to};
-
-    /// Nodes in JavaScript.
-    pub mod javascript {
-        pub use crate::execution::interpreter::{add_runtime, has_runtime};
-        pub use crate::execution::javascript::{
-            LIBRARY, RUNTIME, bundle, files, is_bundle, is_current_runtime, is_javascript, typescript_advice,
-        };
-    }
-}
+pub use shown::{FIRST, LOG, LogEntry, Replica, SHOWN_ROLES, TERM, shows_state};
+pub use silence::Silence;
+pub use tracer::{Tracer, code_up_to};

@@ -3,9 +3,8 @@
 use crate::config::Config;
 use crate::reasons::impossible;
 use netsplit_common::Impossible;
-use netsplit_query::Slip;
-use netsplit_query::internal as query;
-use netsplit_query::words::quoted;
+use netsplit_common::words::quoted;
+use netsplit_conditions::{Invariant, Slip};
 use netsplit_sim::{Bilingual, Localise, told};
 use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
@@ -39,7 +38,7 @@ pub(crate) struct OwnInvariant {
     pub when: When,
     pub name: &'static str,
     pub text: &'static str,
-    pub condition: query::Invariant,
+    pub condition: Invariant,
 }
 
 impl OwnInvariant {
@@ -92,8 +91,8 @@ pub fn split(entry: &str) -> Result<(&str, &str), Bilingual> {
     }
 }
 
-fn condition(name: &str, text: &str, nodes: u32) -> Result<query::Invariant, Bilingual> {
-    query::Invariant::read(text, (0..nodes).map(|node| format!("n{node}")).collect()).map_err(|mistake| {
+fn condition(name: &str, text: &str, nodes: u32) -> Result<Invariant, Bilingual> {
+    Invariant::read(text, (0..nodes).map(|node| format!("n{node}")).collect()).map_err(|mistake| {
         let mistake = match mistake.slip {
             // Repeating the quantifier would say something else.
             Slip::WhoseField => {

@@ -5,11 +5,10 @@
 
 use crate::letter::HEADER;
 use crate::own_invariant::is_name;
+use netsplit_common::words::quoted;
 use netsplit_common::{Field, FieldKind, OpForm, words};
 use netsplit_maelstrom::Body;
-use netsplit_query::words::quoted;
-use netsplit_sim::internal::draw_subset;
-use netsplit_sim::{Bilingual, Dice, OpId, told};
+use netsplit_sim::{Bilingual, Dice, OpId, draw_subset, told};
 use serde_json::{Map, Value, json};
 use std::ops::RangeInclusive;
 

@@ -2,8 +2,7 @@
 
 use crate::letter::{self, short};
 use netsplit_maelstrom::Body;
-use netsplit_sim::card::{Item, MOST_VALUES, Row, Value};
-use netsplit_sim::internal::{Topic, with_term};
+use netsplit_sim::card::{Item, MOST_VALUES, Row, Topic, Value, with_term};
 use netsplit_sim::{Bilingual, Localise, Prominence, told};
 use netsplit_wasi_types::shortened;
 use serde_json::Value as Json;

@@ -1,9 +1,9 @@
 //! Every protocol there is. Adding one is adding its line here, or in `netsplit_script::systems` if it is a script.
 //! A program that has protocols of its own adds them when it starts.
 
-use netsplit_clocks::internal::{Notation, TEXTBOOK};
+use netsplit_clocks::{Notation, TEXTBOOK};
 use netsplit_common::any::{self, AnyProtocol, Settings};
-use netsplit_common::internal::start::{Review, Reviewer, reviewer};
+use netsplit_common::start::{Review, Reviewer, reviewer};
 use netsplit_common::{Cast, Listed, Words};
 use netsplit_script::systems;
 use std::sync::OnceLock;
@@ -40,14 +40,13 @@ pub fn usual_settings(name: &str) -> Option<Settings> {
 }
 
 /// Reviews the settings of a scenario, among which its table of the start is. A protocol without a form has an empty one.
-#[doc(hidden)]
 pub fn review(name: &str, settings: Settings, cast: &Cast) -> Review {
     if let Some(system) = systems::find(name) {
         return system.review(settings.into(), cast);
     }
     // A script has settings that its `Config` does not know.
     if name == netsplit_script::script::ABOUT.name {
-        return netsplit_script::script::internal::review(settings.into(), cast);
+        return netsplit_script::script::review(settings.into(), cast);
     }
     match PROTOCOLS.iter().zip(REVIEWERS).find(|(protocol, _)| protocol.about.name == name) {
         Some((_, Some(review))) => review(settings.into(), cast),

@@ -16,17 +16,8 @@
 pub mod catalogue;
 pub mod subjects;
 
-/// For Netsplit's own crates. It may change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub use netsplit_clocks::internal::{DRAWING_SETTINGS, DiagramKind, Notation, TEXTBOOK};
-    pub use netsplit_common::internal::{Narration, Narrator, start, told_line};
-
-    /// The best-known protocols, with which the gallery begins.
-    pub const FEATURED: [&str; 4] = ["raft", "paxos", "vector-clock", "two-phase-commit"];
-}
-
 pub use catalogue::label;
+pub use netsplit_clocks::{DRAWING_SETTINGS, DiagramKind, Notation, TEXTBOOK};
 pub use netsplit_clocks::{
     causal_broadcast, chandy_lamport, clock_sync, lamport_clock, ping, reliable_link, vector_clock,
 };
@@ -35,7 +26,7 @@ pub use netsplit_common::{
     MakeSeat, Measure, OpForm, Part, Role, Words, about, any, impossible, lines, picture, register, scenario, shared,
     words,
 };
-pub use netsplit_common::{Arrow, Arrows};
+pub use netsplit_common::{Arrow, Arrows, Narration, Narrator, start, told_line};
 pub use netsplit_consensus::{ben_or, multi_paxos, paxos, pbft};
 pub use netsplit_coordination::{bully, lock, ring_election, three_phase_commit, two_phase_commit};
 pub use netsplit_groups::{failure_detector, gossip, load_balancer, membership, routing};
@@ -43,3 +34,6 @@ pub use netsplit_raft::{raft, raft_kv};
 pub use netsplit_script::script;
 pub use netsplit_stores::{abd, causal_kv, crdt, quorum_kv, sharded_kv};
 pub use netsplit_systems::{device_coordinator, region_kv};
+
+/// The best-known protocols, with which the gallery begins.
+pub const FEATURED: [&str; 4] = ["raft", "paxos", "vector-clock", "two-phase-commit"];

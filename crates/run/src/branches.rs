@@ -7,8 +7,7 @@ use crate::problem::Problem;
 use crate::session::{Cursor, Session};
 use crate::start::open;
 use crate::tree::Tree;
-use netsplit_sim::internal::PlanPart;
-use netsplit_sim::{Moment, Planned, Time, Trace};
+use netsplit_sim::{Moment, PlanPart, Planned, Time, Trace};
 use serde::{Deserialize, Serialize};
 
 /// A branch.
@@ -130,7 +129,6 @@ impl Branches {
     }
 
     /// Begins a branch at the cursor, even if nothing is recorded after it.
-    #[doc(hidden)]
     pub fn begin(&mut self, session: &dyn Session) {
         let here = session.cursor();
         self.note(session);

@@ -3,16 +3,16 @@
 
 use crate::check::Unplayable;
 use crate::form;
-use crate::internal::start_table::start_of;
 use crate::model::Scenario;
 use crate::names;
 use crate::problem::Problem;
 use crate::reserved::START;
+use crate::start_table::start_of;
 use crate::tree::Tree;
 use netsplit_protocols::{About, Bugs, FieldKind, Impossible, words};
-use netsplit_query::words::quoted;
 use netsplit_sim::{Intervention, Network, Planned};
-use netsplit_text::internal::CollectMap;
+use netsplit_text::CollectMap;
+use netsplit_text::words::quoted;
 use serde_json::{Error, Value};
 use std::collections::BTreeMap;
 use std::convert::Infallible;
@@ -72,8 +72,8 @@ pub(crate) fn intervention(what: Intervention<Tree>, about: &About, names: &[Str
 
 /// An operation as the protocol reads it.
 pub(crate) fn operation(op: Tree, about: &About, names: &[String]) -> Value {
-    if let Some(own) = names::own_request(about, names::name_of(&op)) {
-        return netsplit_program::internal::as_own(own.name, &form::with_numbers(op, about.ops, None).into());
+    if let Some(own) = names::own_request(about, names::request_name(&op)) {
+        return netsplit_program::as_own(own.name, &form::with_numbers(op, about.ops, None).into());
     }
     // A script looks up names itself: it could not tell a node's number from any other.
     let names = (about.name != crate::catalogue::SCRIPT).then_some(names);
@@ -102,7 +102,7 @@ pub(crate) fn misunderstood(
 /// The first name or number in an operation that stands for a node, and cannot be one.
 fn unknown_node(scenario: &Scenario, about: &About, op: &Tree) -> Option<String> {
     let Tree::Map(variant) = op else { return None };
-    let form = about.ops.iter().find(|form| form.name == names::name_of(op))?;
+    let form = about.ops.iter().find(|form| form.name == names::request_name(op))?;
     let Tree::Map(values) = variant.get(form.name)? else { return None };
     for field in form.fields.iter().filter(|field| matches!(field.kind, FieldKind::Node | FieldKind::Nodes)) {
         let items = match values.get(field.name) {

@@ -6,7 +6,7 @@ use netsplit_protocols::About;
 use netsplit_protocols::any::AnyProtocol;
 use netsplit_protocols::catalogue::all;
 use netsplit_protocols::script::{self, Design, systems};
-use netsplit_query::words::Misspelt;
+use netsplit_text::words::Misspelt;
 use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock};
 

@@ -1,22 +1,21 @@
 //! Validates a scenario's bounds and names. Files and links go through the same [`check`], so both accept the same
 //! scenarios.
 
-use crate::internal::Capabilities;
-use crate::internal::start_table::{self, TableError};
+use crate::capabilities::Capabilities;
 use crate::model::{Expectation, Scenario, Workload};
-use crate::names;
 use crate::problem::Problem;
+use crate::start_table::TableError;
 use crate::tolerance::{self, TOLERATES};
 use crate::tree::Tree;
 use crate::{Link, catalogue};
+use crate::{names, start_table};
 use netsplit_protocols::any::Obstacle;
 use netsplit_protocols::{About, FieldKind, Impossible, OpForm, Words, words};
-use netsplit_query::words::Misspelt;
-use netsplit_sim::internal::Decoded;
 use netsplit_sim::{
-    Bilingual, Clock, Intervention, Latency, Localise, MsgName, NodeId, Planned, Span, Target, Time, Timing, Topology,
-    told,
+    Bilingual, Clock, Decoded, Intervention, Latency, Localise, MsgName, NodeId, Planned, Span, Target, Time, Timing,
+    Topology, told,
 };
+use netsplit_text::words::Misspelt;
 use serde_json::Value;
 use std::collections::BTreeSet;
 
@@ -492,7 +491,7 @@ impl Checker<'_> {
 
 /// The roles that scenarios can name a node by: those of the protocol, those that a program may show, and `down`.
 pub(crate) fn target_roles(about: &About) -> Vec<&'static str> {
-    let shown = netsplit_program::internal::SHOWN_ROLES.into_iter().filter(|_| about.name == netsplit_program::PROGRAM);
+    let shown = netsplit_program::SHOWN_ROLES.into_iter().filter(|_| about.name == netsplit_program::PROGRAM);
     about.roles.iter().map(|role| role.name).chain(shown).chain(["down"]).collect()
 }
 

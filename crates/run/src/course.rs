@@ -4,7 +4,6 @@ use netsplit_sim::Bilingual;
 
 /// A course. Its Chinese is the English where nobody has translated it.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Course {
     /// What it is called.
     pub title: Bilingual,
@@ -18,7 +17,6 @@ pub struct Course {
 
 /// A part of a course, such as a week.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Section {
     /// What it is called.
     pub title: Bilingual,

@@ -2,15 +2,16 @@
 //! the scenario's references to them are updated.
 
 use crate::check::Unplayable;
-use crate::internal::drawing::{Annotations, Position};
-use crate::internal::start_table::{self, StartTable, fitted, has_start, start_of, with_start};
+use crate::drawing::{Annotations, Position};
 use crate::model::{Scenario, Workload};
 use crate::problem::Problem;
+use crate::start_table::{fitted, has_start, start_of, with_start};
 use crate::tree::Tree;
-use crate::{catalogue, names};
+use crate::{catalogue, names, start_table};
+use netsplit_protocols::start::StartTable;
 use netsplit_protocols::{About, FieldKind};
 use netsplit_sim::{Intervention, MsgName, NodeId, Planned, Seed, Target, Topology};
-use netsplit_text::internal::SharedSort;
+use netsplit_text::SharedSort;
 
 /// A change to a scenario's network.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -2,7 +2,7 @@
 
 use crate::model::{Expectation, Scenario};
 use crate::now::Outcome;
-use netsplit_check::verdict::Level;
+use netsplit_histories::verdict::Level;
 use netsplit_protocols::Role;
 use netsplit_sim::{Time, Violation};
 use netsplit_text::{Bilingual, Words, told, words};

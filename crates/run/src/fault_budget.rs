@@ -2,8 +2,8 @@
 
 use crate::faults;
 pub use crate::faults::FaultKind;
-use netsplit_query::words::quoted;
 use netsplit_sim::{Bilingual, Localise, told};
+use netsplit_text::words::quoted;
 use std::fmt::{self, Display, Formatter};
 use std::str::FromStr;
 

@@ -2,10 +2,9 @@
 //! because they stand in the same timelines and menus.
 
 use crate::tree::Tree;
+use netsplit_conditions::timeline_key;
 use netsplit_protocols::{Words, words};
-use netsplit_query::internal::timeline_key;
-use netsplit_sim::internal::Control;
-use netsplit_sim::{Intervention, InterventionKind};
+use netsplit_sim::{Control, Intervention, InterventionKind};
 
 /// A row of the table.
 #[derive(PartialEq, Eq, Debug)]

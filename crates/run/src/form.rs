@@ -2,7 +2,7 @@
 
 use crate::tree::Tree;
 use netsplit_protocols::{About, FieldKind, OpForm};
-use netsplit_text::internal::CollectMap;
+use netsplit_text::CollectMap;
 use serde_json::Value;
 
 /// An operation with a text filled in for each of its fields. What does not fit its field is refused when the

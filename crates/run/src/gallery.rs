@@ -5,7 +5,7 @@ use crate::file;
 use crate::model::Scenario;
 use crate::sandbox::{SANDBOX, sandbox_name, sandbox_of};
 use netsplit_protocols::About;
-use netsplit_query::words;
+use netsplit_text::words;
 use std::sync::OnceLock;
 
 /// The scenarios that are not part of the program, by their full names.
@@ -94,4 +94,17 @@ pub fn nearest(given: &str) -> Option<String> {
     // `raft/figure-8` is one slip from `raft/figure-16`, but the beginning of what was meant.
     let begun = names.iter().copied().find(|name| name.strip_prefix(given).is_some_and(|rest| rest.starts_with('-')));
     begun.or_else(|| words::nearest(given, &names)).map(str::to_owned)
+}
+
+/// Whether a scenario is a short one that introduces its protocol.
+pub fn is_intro(scenario: &Scenario) -> bool {
+    let Some((protocol, name)) = scenario.name.split_once('/') else { return false };
+    protocol == scenario.protocol && INTROS.contains(&name)
+}
+
+/// What sweeps of a protocol start from: its calm scenario, which follows its intro.
+pub fn base(about: &About) -> Scenario {
+    let own = entries().filter(|entry| entry.about.name == about.name);
+    let calm = own.filter_map(|entry| entry.scenario().ok()).find(|scenario| !is_intro(scenario));
+    calm.unwrap_or_else(|| Scenario::new(about.name))
 }

@@ -1,7 +1,7 @@
 //! A lesson as data: a run, and steps that ask the learner to watch, act or predict (`docs/lessons.md`).
 
-use crate::internal::puzzle::Puzzle;
 use crate::model::Scenario;
+use crate::puzzle::Puzzle;
 use crate::tree::Tree;
 use netsplit_protocols::picture::PictureKind;
 use netsplit_sim::{Intervention, NodeId, Span, Target, Time};
@@ -72,7 +72,6 @@ pub struct Answer<C> {
 
 /// What a file says of a step beyond the fields of [`Step`].
 #[derive(Clone, Default, Debug)]
-#[non_exhaustive]
 pub struct Aids {
     /// For each answer, why it is wrong, if the file says so.
     pub explanations: Vec<Option<Bilingual>>,
@@ -94,7 +93,6 @@ pub struct Aids {
 
 /// What the picture of a step shows. The default is the cards, with nothing left out.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Show {
     /// The picture.
     pub picture: PictureKind,
@@ -124,7 +122,6 @@ pub struct Show {
 
 /// Starts the run of a lesson again with other settings, so that the reader sees a cure work.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Rerun {
     /// The text of the button.
     pub label: Bilingual,
@@ -138,7 +135,6 @@ pub struct Rerun {
 
 /// Asks the reader to pick two quorums.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Pick {
     /// The nodes to pick from.
     pub among: Vec<NodeId>,

@@ -2,9 +2,8 @@
 
 use crate::catalogue::SCRIPT;
 use crate::tree::Tree;
-use netsplit_check::verdict::Level;
-use netsplit_sim::internal::PlanPart;
-use netsplit_sim::{Link, Moment, NodeId, Planned, Span, Target, Time, Timing, Topology};
+use netsplit_histories::verdict::Level;
+use netsplit_sim::{Link, Moment, NodeId, PlanPart, Planned, Span, Target, Time, Timing, Topology};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 

@@ -1,7 +1,7 @@
 //! Node names: the prefix of the node's part and a number, in the order of the parts.
 
+use crate::capabilities::Capabilities;
 use crate::catalogue;
-use crate::internal::Capabilities;
 use crate::model::Scenario;
 use crate::tree::Tree;
 use netsplit_program::{CLIENT, NODE};
@@ -46,7 +46,7 @@ pub fn handlers(about: &About, scenario: &Scenario, op: &str) -> Vec<NodeId> {
 /// Who gets a request that was drawn for a target: the target if it is sure to handle it, and else a node that does.
 pub fn receiver(about: &About, scenario: &Scenario, target: Target, op: &Tree) -> Target {
     let Some(design) = with_kinds(about, scenario) else { return target };
-    let name = name_of(op);
+    let name = request_name(op);
     let able = handlers(about, scenario, name);
     let nth = match &target {
         Target::Node(node) if able.contains(node) => return target,
@@ -67,7 +67,7 @@ pub(crate) fn own_request(about: &About, name: &str) -> Option<&'static OpForm> 
 }
 
 /// The name of a request.
-pub(crate) fn name_of(op: &Tree) -> &str {
+pub fn request_name(op: &Tree) -> &str {
     match op {
         Tree::Text(name) => name,
         Tree::Map(fields) => fields.keys().next().map_or("", String::as_str),

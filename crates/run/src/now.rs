@@ -77,7 +77,7 @@ impl OpNow {
     /// The event at which a script ended it without an outcome. It does not take effect later.
     pub(crate) fn abandoned(&self) -> Option<EventId> {
         let (event, _, said) = self.answer.as_ref()?;
-        (said == netsplit_protocols::script::internal::ABANDONED).then_some(*event)
+        (said == netsplit_script::ABANDONED).then_some(*event)
     }
 }
 

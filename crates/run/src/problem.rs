@@ -1,8 +1,8 @@
 //! What can make a scenario unplayable. Each message says what is wrong and what to write instead.
 
 use netsplit_protocols::Impossible;
-use netsplit_query::words::{Misspelt, bilingual_list};
 use netsplit_sim::{Bilingual, Localise, Span, Time, told};
+use netsplit_text::words::{Misspelt, bilingual_list};
 
 /// What is wrong at a place of a scenario: what was given, and what would be accepted.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]

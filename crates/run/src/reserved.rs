@@ -6,7 +6,7 @@ use crate::tree::Tree;
 use crate::{catalogue, names};
 use netsplit_protocols::picture::PictureKind;
 use netsplit_sim::NodeId;
-use netsplit_text::internal::CollectMap;
+use netsplit_text::CollectMap;
 use std::collections::BTreeMap;
 
 /// The key of what the protocol tolerates.
@@ -18,7 +18,7 @@ pub(crate) const PICTURE: &str = "view.picture";
 /// The key of a drawing's annotations.
 pub(crate) const DRAWING: &str = "view.drawing";
 /// The key of the given start.
-pub(crate) const START: &str = netsplit_protocols::internal::start::START;
+pub(crate) const START: &str = netsplit_protocols::start::START;
 /// The keys of [`Scenario::config`] that are no settings.
 pub(crate) const KEYS: &[&str] = &[TOLERATES, SITES, PICTURE, DRAWING, START];
 

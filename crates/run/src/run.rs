@@ -2,22 +2,22 @@
 
 mod awaited;
 
+use crate::arguments::Arguments;
+use crate::capabilities::Capabilities;
 use crate::check::{MOST_PLANNED, Unplayable, check_interventions};
 use crate::expectation::{self, Known};
-use crate::internal::Capabilities;
-use crate::internal::arguments::Arguments;
-use crate::internal::start_table::has_start;
 use crate::model::{Expectation, Scenario, Workload};
 use crate::problem::Problem;
 use crate::session::{
     Cursor, MailNow, NodeNow, OpNow, Outcome, Progress, Recorded, Refusal, Session, StateNow, TimerNow,
 };
+use crate::start_table::has_start;
 use crate::state::tree;
 use crate::tree::Tree;
 use crate::verdicts::{Judged, StoreHistory, as_judged, is_store};
 use crate::workload::Turns;
 use crate::{JUDGED_WITHIN, LONGEST_RUN, ONE_OF_MANY, cast, names};
-use netsplit_check::verdict::{Budget, Level};
+use netsplit_histories::verdict::{Budget, Level};
 use netsplit_protocols::any::{
     AnyLocals, AnyObserver, AnyProtocol, AnyRecording, AnyWorld, Begun, Invoked, Looped, Misunderstood, Obstacle,
     Outset,

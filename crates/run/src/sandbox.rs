@@ -5,17 +5,16 @@
 
 mod setup;
 
+use crate::drawing::is_textbook;
 use crate::file;
-use crate::internal::drawing::is_textbook;
-use crate::internal::start_table::has_start;
 use crate::model::{Prose, Scenario};
 use crate::reserved::{DRAWING, PICTURE};
 use crate::session::{Progress, Session};
+use crate::start_table::has_start;
 use crate::tree::Tree;
 use netsplit_protocols::About;
 use netsplit_protocols::picture::PictureKind;
-use netsplit_sim::internal::Decoded;
-use netsplit_sim::{Link, Time, told};
+use netsplit_sim::{Decoded, Link, Time, told};
 pub(crate) use setup::{FirstRequest, Setup};
 
 /// A sandbox opens after at most so many events, even if it is so large that it is not ready then.

@@ -1,17 +1,18 @@
 //! What is asked of a scenario whose protocol is a script: its design, its warnings, what it printed, and the same scenario
 //! with another script.
 
+use crate::capabilities::Capabilities;
 use crate::catalogue::{self, SCRIPT};
 use crate::check::{Unplayable, check, check_interventions};
-use crate::internal::{Capabilities, exam};
 use crate::model::{Scenario, Workload};
 use crate::problem::Problem;
-use crate::reserved;
 use crate::session::{Recorded, Session};
-use netsplit_check::transactions::Isolation;
-use netsplit_check::verdict::Level;
+use crate::{exam, reserved};
+use netsplit_histories::transactions::Isolation;
+use netsplit_histories::verdict::Level;
 use netsplit_protocols::any::AnyWorld;
 use netsplit_protocols::script;
+use netsplit_script::durable_memory;
 use netsplit_sim::{Bilingual, EventId, Span, told};
 use std::slice;
 use std::sync::Arc;
@@ -47,7 +48,7 @@ pub fn answers_within(scenario: &Scenario) -> Option<Span> {
 pub fn blind_check(scenario: &Scenario) -> Option<Bilingual> {
     let script = design(scenario)?;
     let first = |checks: &Design| {
-        let mistake = script::internal::durable_memory(checks, &script).into_iter().next()?;
+        let mistake = durable_memory(checks, &script).into_iter().next()?;
         Some((mistake.place(&checks.program.text).0, mistake.what))
     };
     if let Some((line, what)) = first(&script) {
@@ -68,15 +69,14 @@ pub fn blind_check(scenario: &Scenario) -> Option<Bilingual> {
 /// The strongest isolation of transactions that a scenario's script promises.
 pub fn isolation(scenario: &Scenario) -> Option<Isolation> {
     let design = design(scenario)?;
-    Isolation::ALL.into_iter().rfind(|isolation| script::internal::promises(&design).contains(&isolation.name()))
+    Isolation::ALL.into_iter().rfind(|isolation| script::promises(&design).contains(&isolation.name()))
 }
 
 /// All consistency models that a scenario's script promises, the strongest first. Those of an exam take their place.
-#[doc(hidden)]
 pub fn promised_models(scenario: &Scenario) -> Vec<Level> {
     for design in exam::design(scenario).into_iter().chain(design(scenario)) {
         let mut models = Level::ALL.to_vec();
-        models.retain(|level| script::internal::promises(&design).contains(&level.name()));
+        models.retain(|level| script::promises(&design).contains(&level.name()));
         if !models.is_empty() {
             return models;
         }
@@ -110,11 +110,11 @@ pub fn printed_in(session: &dyn Session, events: &[EventId]) -> Vec<(EventId, Ve
 pub fn may_print(session: &dyn Session, event: EventId) -> bool {
     let Recorded::Run(recording) = session.recorded() else { return false };
     let mut lines = session.trace().lines_of(event);
-    if let Some(design) = script::internal::running_design(recording) {
-        return lines.any(|line| script::internal::line_prints(&design, line));
+    if let Some(design) = script::running_design(recording) {
+        return lines.any(|line| script::line_prints(&design, line));
     }
     let has_stderr = Capabilities::of_protocol(&session.scenario().protocol).needs_runtime;
-    has_stderr && lines.any(netsplit_program::internal::line_prints)
+    has_stderr && lines.any(netsplit_program::line_prints)
 }
 
 /// What the node of an event has printed, in the world right after it.
@@ -142,7 +142,7 @@ pub fn with_other_script(scenario: &Scenario, script: &str) -> Result<Scenario, 
         let is_setting = |name: &str| design.settings.iter().any(|setting| setting.name == name);
         let stays = |name: &str| [SCRIPT, "exam"].contains(&name) || reserved::KEYS.contains(&name);
         whole.config.retain(|name, _| stays(name) || is_setting(name));
-        whole = crate::internal::start_table::fitted(whole);
+        whole = crate::start_table::fitted(whole);
     }
     let bare = Scenario { timeline: Vec::new(), workload: Vec::new(), expect: Vec::new(), ..whole.clone() };
     let about = check(&bare)?;
@@ -169,4 +169,10 @@ pub fn warnings(scenario: &Scenario) -> Vec<Unplayable> {
         }
     }
     found
+}
+
+/// Whether a scenario's script or exam says `promise causal_convergence`.
+pub fn script_promises_causal_convergence(scenario: &Scenario) -> bool {
+    let mut designs = design(scenario).into_iter().chain(crate::exam::design(scenario));
+    designs.any(|design| netsplit_script::script::promises_causal_convergence(&design))
 }

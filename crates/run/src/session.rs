@@ -5,11 +5,11 @@ use crate::model::Scenario;
 pub use crate::now::{NodeNow, OpNow, Outcome, StateNow, TimerNow};
 use crate::tree::Tree;
 use crate::verdicts::Judged;
-use netsplit_check::verdict::Level;
+use netsplit_conditions::Sight;
+use netsplit_histories::verdict::Level;
 use netsplit_protocols::About;
 pub use netsplit_protocols::any::MailNow;
 use netsplit_protocols::any::{AnyExcerpts, AnyObserver, AnyRecording};
-use netsplit_query::Sight;
 use netsplit_sim::{
     Bilingual, EventId, Intervention, Localise, MsgId, MsgName, Network, NodeId, Planned, Sample, Time, Trace,
     Violation, told,
@@ -70,7 +70,6 @@ pub trait Session {
     fn plan(&mut self, interventions: &[Planned<Tree>]) -> Result<(), Unplayable>;
     /// Prepares an unplayed run for a caller who only goes forward: a step back may replay the run from its start. The observer
     /// sees its first events in order, and usually all of them.
-    #[doc(hidden)]
     fn forward_only(&mut self, _observer: Rc<RefCell<dyn AnyObserver>>) {}
     /// Goes one event forward; false if nothing is left to happen.
     fn step(&mut self) -> bool;
@@ -103,7 +102,6 @@ pub trait Session {
     /// The client operations invoked up to the cursor, in order.
     fn history(&self) -> Vec<OpNow>;
     /// The same one by one. Each takes more than a kilobyte, so a whole history can be larger than the rest of its run.
-    #[doc(hidden)]
     fn each_operation(&self, see: &mut dyn FnMut(OpNow)) {
         self.history().into_iter().for_each(see);
     }
@@ -116,7 +114,7 @@ pub trait Session {
     fn judged(&self, _level: Level) -> Option<Judged> {
         None
     }
-    /// What was recorded, for whoever asks more of it than stands here: `netsplit-study` does.
+    /// What was recorded, for whoever asks more of it than stands here: `netsplit-analysis` does.
     fn recorded(&self) -> Recorded<'_>;
     /// An independent copy of the run up to the cursor, which can go on in another way. A log has none.
     fn fork(&self, _how: netsplit_sim::Fork) -> Option<Box<dyn Session>> {
@@ -124,7 +122,6 @@ pub trait Session {
     }
 
     /// Checks an intervention, and does not carry it out.
-    #[doc(hidden)]
     fn validate(&self, _what: &Intervention<Tree>) -> Result<(), Unplayable> {
         Ok(())
     }

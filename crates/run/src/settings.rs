@@ -9,7 +9,6 @@ use netsplit_protocols::{Words, words};
 
 /// One setting of a protocol.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct SettingForm {
     /// Its key under `[config]`.
     pub name: String,

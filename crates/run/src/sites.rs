@@ -6,7 +6,7 @@ use crate::reserved::SITES;
 use crate::tree::Tree;
 use netsplit_protocols::{Impossible, Words, words};
 use netsplit_sim::{NodeId, Sites, Span};
-use netsplit_text::internal::CollectMap;
+use netsplit_text::CollectMap;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most sites that a scenario can have.
@@ -16,7 +16,6 @@ pub const USUAL_LATENCY: Span = Span::millis(30);
 
 /// Which nodes are at which site, and how far the sites are from each other.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct SitePlan {
     /// The nodes of each site. A node that is at none is near to all.
     pub groups: Vec<Vec<NodeId>>,

@@ -5,12 +5,12 @@
 
 use crate::fault_budget::{FaultBudget, FaultKind};
 use crate::model::Scenario;
-use crate::names::name_of;
+use crate::names::request_name;
 use crate::problem::Problem;
 use crate::tree::Tree;
 use netsplit_protocols::{Impossible, Words, words};
 use netsplit_sim::{Latency, Link, Localise, NodeId, Ratio, Span};
-use netsplit_text::internal::CollectMap;
+use netsplit_text::CollectMap;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The table's name in a file, and its key in [`Scenario::config`].
@@ -18,7 +18,6 @@ pub const TOLERATES: &str = crate::reserved::TOLERATES;
 
 /// The faults that a protocol is meant to survive. The default states nothing.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Tolerance {
     /// The kinds of faults that a search may add, and how many of each in the whole of a run.
     pub faults: Option<FaultBudget>,
@@ -62,7 +61,7 @@ impl Tolerance {
     }
     /// The name of a request and the least time between two of them, if that is stated.
     pub fn interval(&self, op: &Tree) -> Option<(&str, Span)> {
-        self.requests.get_key_value(name_of(op)).map(|(name, interval)| (name.as_str(), *interval))
+        self.requests.get_key_value(request_name(op)).map(|(name, interval)| (name.as_str(), *interval))
     }
     /// Whether even the slowest message of such a link arrives in time.
     pub fn allows_link(&self, link: &Link) -> bool {
@@ -82,14 +81,12 @@ impl Tolerance {
         .map(|budget| self.in_order(budget))
     }
     /// A budget without late messages, if links must keep their order. Slow links delay messages in order.
-    #[doc(hidden)]
     pub fn in_order(&self, budget: FaultBudget) -> FaultBudget {
         if self.fifo { budget.with(FaultKind::Hold, Some(0)) } else { budget }
     }
 }
 
 /// The longest time that a message takes on a link; nothing if there is no bound.
-#[doc(hidden)]
 pub fn slowest(link: &Link) -> Option<Span> {
     let latency = match link.latency {
         Latency::Constant(most) | Latency::Uniform(_, most) | Latency::HeavyTail(_, most) => most,

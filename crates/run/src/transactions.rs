@@ -4,9 +4,9 @@ use crate::clients::Clients;
 use crate::now::OpNow;
 use crate::session::{Recorded, Session};
 use crate::state::tree;
-use netsplit_check::transactions::register::Micro;
-use netsplit_check::transactions::{Isolation, Kind, Report, Status, Transaction, judge};
-use netsplit_check::verdict::{Budget, Verdict};
+use netsplit_histories::transactions::register::Micro;
+use netsplit_histories::transactions::{Isolation, Kind, Report, Status, Transaction, judge};
+use netsplit_histories::verdict::{Budget, Verdict};
 use netsplit_protocols::shared::record::Record;
 use netsplit_sim::EventId;
 use serde::Deserialize;
@@ -67,7 +67,6 @@ pub fn judge_transactions(history: &[OpNow], budget: Budget) -> Option<Isolated>
 }
 
 /// The same for a run up to its cursor. Most runs have no transactions, and their history is not built.
-#[doc(hidden)]
 pub fn judge_transactions_of(session: &dyn Session, budget: Budget) -> Option<Isolated> {
     if let Recorded::Run(recording) = session.recorded() {
         let mut has_transactions = false;
@@ -84,7 +83,6 @@ pub fn judge_transactions_of(session: &dyn Session, budget: Budget) -> Option<Is
 }
 
 /// What the transactions of a history read and wrote, if they were answered.
-#[doc(hidden)]
 pub fn records(history: &[OpNow]) -> Vec<Record> {
     history.iter().filter_map(|now| Record::deserialize(record(&now.answer.as_ref()?.2)?).ok()).collect()
 }

@@ -1,21 +1,20 @@
 //! Checks the client history of a key-value store's run: which consistency models it satisfies, with evidence.
 //!
 //! Every protocol with operations on keys and values is judged. `clients.rs` groups the operations into clients, and
-//! `netsplit-check` judges them. This is part of playing a run, because a scenario can expect a consistency model.
+//! `netsplit-histories` judges them. This is part of playing a run, because a scenario can expect a consistency model.
 
 use crate::clients::Assignment;
-use crate::internal::start_table::{has_start, start_of};
 use crate::model::Scenario;
 use crate::now::OpNow;
-use netsplit_check::causal::{StoreOperation, judge_convergence};
-use netsplit_check::internal::judge_with_abandoned;
-use netsplit_check::kv::{Input, Key, Output};
-use netsplit_check::register::{Found, Held};
-use netsplit_check::verdict::{Budget, Level, Refutation, Verdict};
-use netsplit_check::{Model, Operation, store};
+use crate::start_table::{has_start, start_of};
+use netsplit_histories::causal::{StoreOperation, judge_convergence};
+use netsplit_histories::kv::{Input, Key, Output};
+use netsplit_histories::register::{Found, Held};
+use netsplit_histories::verdict::{Budget, Level, Refutation, Verdict};
+use netsplit_histories::{Model, Operation, judge_with_abandoned, store};
 use netsplit_protocols::About;
-use netsplit_protocols::script::internal::Value;
 use netsplit_protocols::shared::kv::{OPS, Op, Ret};
+use netsplit_script::Value;
 use netsplit_sim::EventId;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -47,14 +46,12 @@ impl Judged {
 }
 
 /// The event at which the last of the answers came that cannot all be right.
-#[doc(hidden)]
 pub fn last_wrong_answer(refutation: &Refutation, history: &[OpNow]) -> Option<EventId> {
     let answered = |place: &usize| history.get(*place)?.answer.as_ref().map(|(event, ..)| *event);
     refutation.culprits().iter().chain(&refutation.stuck).filter_map(answered).max()
 }
 
 /// Whether a history has causal convergence.
-#[doc(hidden)]
 pub fn judge_causal_convergence(about: &About, history: &[OpNow], budget: Budget) -> Verdict {
     let (places, asked) = asked(about, history);
     judge_convergence(&asked, budget).in_places(&places)
@@ -80,7 +77,6 @@ fn has_value(cell: &str, value: &str) -> bool {
 
 /// A history as the checkers must see it. They take every key to be absent at first, but a given start has values that no
 /// client wrote. So an operation that finds a value of the table counts as having found the key in its first state.
-#[doc(hidden)]
 pub fn as_judged(scenario: &Scenario, mut history: Vec<OpNow>) -> Vec<OpNow> {
     if !has_start(scenario) {
         return history;
@@ -112,7 +108,6 @@ pub fn as_judged(scenario: &Scenario, mut history: Vec<OpNow>) -> Vec<OpNow> {
 
 /// A key whose first state is in doubt, so that [`as_judged`] may have made a wrong history look right. Either clients found it in
 /// two first states, or they found its first state in a script, whose table does not say which cell is which key.
-#[doc(hidden)]
 pub fn doubtful_key(scenario: &Scenario, history: &[OpNow]) -> Option<String> {
     let judged = as_judged(scenario, history.to_vec());
     let operations: Vec<_> = history.iter().map(read).collect();

@@ -1,14 +1,14 @@
 //! Generates client operations from a scenario's workload, one at a time.
 
+use crate::arguments::{Arguments, SOME_NODES};
 use crate::check::{first_turns, turns};
-use crate::internal::arguments::{Arguments, SOME_NODES};
 use crate::model::Workload;
 use crate::tree::Tree;
 use netsplit_protocols::any::write_back::ONE_LESS;
 use netsplit_protocols::{Words, about::words};
 use netsplit_sim::draw::{Purpose, below};
 use netsplit_sim::{Dice, Intervention, Moment, Planned, Seed, Span};
-use netsplit_text::internal::CollectMap;
+use netsplit_text::CollectMap;
 use std::collections::BTreeMap;
 use std::ops::Range;
 

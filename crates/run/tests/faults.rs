@@ -1,9 +1,10 @@
 //! The table of faults is complete, and agrees with files, budgets and the manual.
 
 use netsplit_run::fault_budget::{FaultBudget, FaultKind};
+use netsplit_run::faults;
+use netsplit_run::faults::ALL;
 use netsplit_run::file::{parse, print};
-use netsplit_run::internal::faults::{self, ALL};
-use netsplit_run::program::Nemesis;
+use netsplit_run::program::{Nemesis, read_nemesis};
 use netsplit_sim::DEEDS;
 use std::collections::BTreeSet;
 
@@ -84,7 +85,7 @@ fn a_budget_takes_every_name_of_a_fault_or_says_what_to_write() {
 #[test]
 fn the_nemesis_says_what_to_write_for_a_fault_that_it_lacks() {
     for (name, advice) in [("cut", "write partition"), ("restart", "write kill"), ("drop", "--only lost")] {
-        let error = faults::read_nemesis(name).unwrap_err().en;
+        let error = read_nemesis(name).unwrap_err().en;
         assert!(error.contains(advice), "{error}");
     }
 }

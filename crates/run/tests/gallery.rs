@@ -1,4 +1,4 @@
-//! The gallery: every scenario can be read and is told in both languages. crates/study/tests/gallery.rs checks their runs.
+//! The gallery: every scenario can be read and is told in both languages. crates/analysis/tests/gallery.rs checks their runs.
 
 use netsplit_protocols::label;
 use netsplit_run::{Expectation, Progress, Scenario, Session, catalogue, file, gallery, open};
@@ -37,7 +37,7 @@ fn every_protocol_opens_on_a_short_intro_in_which_it_copes_with_a_fault() {
         if scenario.script().is_some() {
             continue;
         }
-        assert!(netsplit_run::internal::is_intro(scenario), "{name}");
+        assert!(netsplit_run::gallery::is_intro(scenario), "{name}");
         assert!(session.cursor().events <= MOST_EVENTS, "{name} has {} events", session.cursor().events);
         assert!(SECONDS_OF_WATCHING.contains(&(scenario.until.0 / scenario.pace.0)), "{name} needs another pace");
         assert!(has_fault(&*session), "nothing is lost, late or down in {name}");

@@ -1,9 +1,9 @@
 //! The files of labs, and the JavaScript that a scenario holds.
 
+use netsplit_run::Capabilities;
 use netsplit_run::file::{self, Kind};
-use netsplit_run::internal::lab::{Aim, Cost, LabFile, Origin, SiteLab, origin};
-use netsplit_run::internal::{Capabilities, held};
-use netsplit_run::program::{self, Digest};
+use netsplit_run::lab::{Aim, Cost, LabFile, Origin, SiteLab, origin};
+use netsplit_run::program::{self, Digest, held};
 
 const LAB: &str = r#"
 title = "Sets"

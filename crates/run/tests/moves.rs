@@ -1,12 +1,11 @@
 //! A person's own moves: taking a scenario over, and the engine by hand.
 
 use netsplit_run::branches::Branches;
-use netsplit_run::internal::by_hand::{make_move, waiting};
+use netsplit_run::by_hand::{make_move, waiting};
 use netsplit_run::link::{decode, encode};
 use netsplit_run::{Link, Progress, Scenario, Session, Tree, Verdict, View, file, form, gallery, open, open_link};
-use netsplit_sim::internal::Control;
 use netsplit_sim::trace::What;
-use netsplit_sim::{Intervention, InterventionKind, NodeId, Ratio, Span, Time};
+use netsplit_sim::{Control, Intervention, InterventionKind, NodeId, Ratio, Span, Time};
 
 fn at(millis: u64) -> Time {
     Time::ZERO + Span::millis(millis)

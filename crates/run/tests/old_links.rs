@@ -2,11 +2,10 @@
 //! appended by `NETSPLIT_BLESS=1 cargo test -p netsplit-run-tests old_links`; what stands there is never changed.
 
 use netsplit_run::branches::Branches;
-use netsplit_run::internal::by_hand::{make_move, possible_moves};
+use netsplit_run::by_hand::{make_move, possible_moves};
 use netsplit_run::link::{decode, encode};
 use netsplit_run::{Link, Scenario, Selection, Session, Tree, Verdict, View, file, gallery, open, open_link};
-use netsplit_sim::internal::Control;
-use netsplit_sim::{EventId, Intervention, NodeId, Span, Target, Time};
+use netsplit_sim::{Control, EventId, Intervention, NodeId, Span, Target, Time};
 use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::path::PathBuf;

@@ -1,13 +1,13 @@
 //! Every sandbox works at the first click: it starts ready, offers only what it serves, and shows the result.
 
 use netsplit_protocols::about::{REFUSALS, UNSUPPORTED};
-use netsplit_run::internal::by_hand::{is_paced, make_move, send_paced, waiting};
-use netsplit_run::internal::offers::Offers;
-use netsplit_run::internal::{get_ready, request_name, sandbox_name, timers};
-use netsplit_run::{Progress, Scenario, Session, Tree, catalogue, form, gallery, open, open_unhashed};
-use netsplit_sim::internal::Control;
+use netsplit_run::by_hand::{is_paced, make_move, send_paced, waiting};
+use netsplit_run::names::request_name;
+use netsplit_run::offers::Offers;
+use netsplit_run::sandbox::{get_ready, sandbox_name};
+use netsplit_run::{Progress, Scenario, Session, Tree, catalogue, form, gallery, open, open_unhashed, timers};
 use netsplit_sim::trace::What;
-use netsplit_sim::{Intervention, NodeId, Prominence, Span};
+use netsplit_sim::{Control, Intervention, NodeId, Prominence, Span};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
@@ -239,5 +239,5 @@ fn every_timer_is_named_by_what_it_does() {
                 .map(|name| (protocol, name)),
         );
     }
-    assert!(lacking.is_empty(), "add these to crates/run/src/internal/timers.rs: {lacking:?}");
+    assert!(lacking.is_empty(), "add these to crates/run/src/timers.rs: {lacking:?}");
 }

@@ -1,7 +1,6 @@
 //! What scenarios and scripts do together: kinds of nodes, settings, bugs, liveness, coverage and `print`.
 
-use netsplit_run::internal::sometimes;
-use netsplit_run::{Progress, Session, Tree, file, names, script};
+use netsplit_run::{Progress, Session, Tree, file, names, script, sometimes};
 use netsplit_sim::{EventId, NodeId, Target};
 use std::collections::BTreeSet;
 

@@ -7,7 +7,7 @@ use crate::picture::Target;
 use crate::program::{Expr, Handler, Message, Program, Shown};
 use crate::value::Value;
 use netsplit_sim::{Span, Trace};
-use netsplit_text::internal::SharedSort;
+use netsplit_text::SharedSort;
 use std::ops::Range;
 use std::sync::{Arc, OnceLock};
 
@@ -148,7 +148,6 @@ pub(crate) struct Condition {
 
 /// A line of a script, or one outcome of a condition.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct SourceLine {
     /// The line's number in the script, from 1.
     pub row: u32,

@@ -4,7 +4,7 @@ use crate::design::Design;
 use crate::token::{Kind, tokens};
 use crate::value::Value;
 use netsplit_sim::Span;
-use netsplit_text::internal::SharedSort;
+use netsplit_text::SharedSort;
 
 /// `request add(n in 1..100)`.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -6,6 +6,7 @@ pub(crate) mod evidence;
 mod host;
 mod intrinsics;
 
+pub use evidence::ReadItem;
 pub use host::{Act, Host};
 
 use crate::cost::Cost;

@@ -121,7 +121,10 @@ pub mod world;
 
 pub use clock::Clock;
 pub use closed_loop::{ClosedLoop, WriteBack};
+pub use control::{Control, PlanPart};
+pub use crash::CrashMode;
 pub use curves::{Curves, Sample};
+pub use decoded::Decoded;
 pub use digest::{Chained, Derived, Shared};
 pub use draw::{Dice, Seed};
 pub use excerpt::{Excerpt, Excerpts};
@@ -136,11 +139,14 @@ pub use latency::Latency;
 pub use liar::Manner;
 pub use netsplit_text::{Localise, told};
 pub use network::{Link, Network, Route, Timing};
+pub use observer::Observer;
 pub use process::{Choose, Cx, Effect, ErasedSerialize, Fixed, Input, Node, Process, Protocol, Seat};
 pub use ratio::Ratio;
 pub use recorder::{Ending, Kind, Recorder, Sent};
 pub use recording::{Fork, Gauge, Played, Recording};
+pub use remark::{Remark, Said};
 pub use sites::Sites;
+pub use subset::draw_subset;
 pub use time::{Span, Time};
 pub use topology::Topology;
 pub use trace::{Trace, Tracer};
@@ -148,18 +154,3 @@ pub use world::{Aim, Condition, Mail, Setup, Step, World};
 
 /// A text in English and in Simplified Chinese, as [`told!`] formats it.
 pub type Bilingual = netsplit_text::Bilingual<String>;
-
-/// For Netsplit's own crates. It may change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::card::meaning::{Topic, term_of, with_term};
-    pub use crate::control::{Control, PlanPart};
-    pub use crate::crash::CrashMode;
-    pub use crate::decoded::Decoded;
-    pub use crate::observer::Observer;
-    pub use crate::remark::{Remark, Said};
-    pub use crate::subset::draw_subset;
-
-    /// How long a message on [`Route::Local`](crate::Route::Local) takes.
-    pub const LOCAL_LATENCY: crate::Span = crate::network::LOCAL_LATENCY;
-}

@@ -251,7 +251,6 @@ impl<P: Protocol, M: Monitor<P>> Locals<P, M> {
         self.memories.get(number as usize).is_some_and(Option::is_some)
     }
     /// The monitor after the latest [`Locals::judge`], until it is stored.
-    #[doc(hidden)]
     pub fn monitor(&self) -> Option<&M> {
         self.fresh_memory.as_ref()
     }

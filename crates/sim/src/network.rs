@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// How long a message on [`Route::Local`] takes.
-pub(crate) const LOCAL_LATENCY: Span = Span::micros(100);
+pub const LOCAL_LATENCY: Span = Span::micros(100);
 
 /// How one link, in one direction, treats messages.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
@@ -65,7 +65,6 @@ pub struct Network {
 
 /// Which of the network's faults can reach a message. A cut, a custom link and a fault of the single message always do.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
-#[non_exhaustive]
 pub enum Route {
     /// All of them.
     #[default]

@@ -77,13 +77,11 @@ pub trait Protocol: Copy + Debug + 'static {
     }
 
     /// The node that takes a request which is planned for `node`. `view` shows the nodes that are not down.
-    #[doc(hidden)]
     fn taker<'a>(_op: &Self::Op, node: NodeId, _view: &dyn Fn(NodeId) -> Option<Self::View<'a>>) -> NodeId {
         node
     }
 
     /// If a node has a role that its face does not name: the figure that decides between several such nodes.
-    #[doc(hidden)]
     fn rank_in_role(_view: Self::View<'_>, _role: &str) -> Option<u64> {
         None
     }
@@ -128,7 +126,6 @@ pub trait Process<P: Protocol>: Clone + Hash + Serialize + 'static {
     }
     /// Its disk after a crash that is not ordinary, and how many of its last messages it has not sent: none, unless
     /// `can_unsend`. Nothing if such a crash is like any other.
-    #[doc(hidden)]
     fn crashed(&self, _mode: CrashMode, _can_unsend: bool) -> Option<(Self::Disk, usize)> {
         None
     }
@@ -275,7 +272,6 @@ pub trait Node<P: Protocol> {
     /// A stopped copy of this node with its current disk: the state after a crash, if all writes were durable.
     fn durable(&self) -> Rc<dyn Node<P>>;
     /// The same with the disk of [`Process::crashed`].
-    #[doc(hidden)]
     fn crashed(&self, _mode: CrashMode, _can_unsend: bool) -> Option<(Rc<dyn Node<P>>, usize)> {
         None
     }
@@ -304,7 +300,6 @@ pub trait Node<P: Protocol> {
     /// The durable state.
     fn disk(&self) -> &dyn ErasedSerialize;
     /// The same with its type.
-    #[doc(hidden)]
     fn typed_disk(&self) -> &dyn std::any::Any {
         &()
     }
@@ -425,7 +420,6 @@ impl Choose for KeyedChoices {
     }
 }
 
-#[doc(hidden)]
 impl<P: Protocol> Cx<'_, P> {
     /// Marks the line that runs, and says why it does.
     pub fn line_because(&mut self, line: P::Line, cause: impl FnOnce() -> Bilingual) {

@@ -106,7 +106,6 @@ pub enum Played {
 
 /// How the future of a [fork](Recording::fork) differs from that of its original. By default it does not.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Fork {
     seed: Option<Seed>,
     unplanned: bool,
@@ -183,7 +182,6 @@ impl<P: Protocol, M: Monitor<P>> Recording<P, M> {
     }
 
     /// Lets the closed loops go on beyond the requests that they were given. Call it only before playing.
-    #[doc(hidden)]
     pub fn continue_loops(&mut self, more: MoreRequests<P::Op>) {
         self.plan.more = Some(more);
     }
@@ -201,13 +199,11 @@ impl<P: Protocol, M: Monitor<P>> Recording<P, M> {
     }
 
     /// Takes no more checkpoints, so every step back replays the run from its start.
-    #[doc(hidden)]
     pub fn without_checkpoints(&mut self) {
         self.spacing = u32::MAX;
     }
 
     /// Shows each newly recorded event to an observer, until an intervention or an undo. A fork has no observer.
-    #[doc(hidden)]
     pub fn observe(&mut self, observer: Rc<dyn Observer<P>>) {
         self.observer = Some(observer);
     }
@@ -377,7 +373,6 @@ impl<P: Protocol, M: Monitor<P>> Recording<P, M> {
     }
 
     /// Whether anything of a part of the scenario's plan is still to come after the cursor.
-    #[doc(hidden)]
     pub fn has_ahead(&self, part: PlanPart) -> bool {
         self.plan.has_ahead(&self.done, part)
     }
@@ -422,7 +417,6 @@ impl<P: Protocol, M: Monitor<P>> Recording<P, M> {
 
     /// What the handler of a recorded event has said of its decisions. It takes a replay; the cursor stays. The figure
     /// is only certain to be there `with_figure`, because a face is slow to make.
-    #[doc(hidden)]
     #[cold]
     pub fn said(&self, event: EventId, with_figure: bool) -> Said {
         let Some(node) = self.trace.event(event).and_then(|row| row.somewhere()) else { return Said::default() };

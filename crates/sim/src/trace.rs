@@ -267,19 +267,16 @@ impl Trace {
         &self.faults
     }
     /// The events at which playing by hand began (`true`) or ended, in order. Their kind is `Network`.
-    #[doc(hidden)]
     pub fn switches(&self) -> &[(EventId, bool)] {
         &self.switches
     }
 
     /// Whether playing by hand began or ended with this event, if it did either.
-    #[doc(hidden)]
     pub fn switch_at(&self, event: EventId) -> Option<bool> {
         self.switches.iter().find(|(at, _)| *at == event).map(|(_, by_hand)| *by_hand)
     }
 
     /// Whether the run is played by hand after its first `events` events.
-    #[doc(hidden)]
     pub fn is_by_hand(&self, events: u32) -> bool {
         self.switches.iter().rfind(|(event, _)| event.0 < events).is_some_and(|(_, by_hand)| *by_hand)
     }

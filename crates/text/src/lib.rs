@@ -12,9 +12,4 @@ pub use bilingual::{Bilingual, Localise, Words, words};
 pub use decode::{BEGINNING, decode, reader, text};
 pub use escape::{Printed, cell, line, lines, markup};
 pub use number::grouped;
-
-/// For Netsplit's own crates. It may change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::sort::{CollectMap, SharedSort};
-}
+pub use sort::{CollectMap, SharedSort};

@@ -98,6 +98,12 @@ fn edits(from: &str, to: &str) -> usize {
     row[to.len()]
 }
 
+/// The hint for an unknown name, in English: the nearest known name, and then all of them.
+pub fn known(given: &str, names: &[&str]) -> String {
+    let meant = nearest(given, names).map(|name| format!("did you mean {name}? ")).unwrap_or_default();
+    format!("{meant}known: {}", listed(names.iter().copied()))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

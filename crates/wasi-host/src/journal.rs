@@ -1,6 +1,6 @@
 //! Writes a step's journal. A loop that repeats a call without effect does not make it grow.
 
-use netsplit_wasi_types::internal::{Call, Journal};
+use netsplit_wasi_types::{Call, Journal};
 use std::collections::BTreeSet;
 
 const MOST_MISSING: usize = 64;

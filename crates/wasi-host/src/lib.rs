@@ -31,11 +31,7 @@ mod stderr_tail;
 mod storage;
 mod streams;
 
-/// For Netsplit's own crates. It may change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::calls::{CALLS, Call, MODULE};
-    pub use crate::guest::{Global, Guest, MEMORY, START};
-    pub use crate::module::Module;
-    pub use crate::process::Process;
-}
+pub use calls::{CALLS, Call, MODULE};
+pub use guest::{Global, Guest, MEMORY, START};
+pub use module::Module;
+pub use process::Process;

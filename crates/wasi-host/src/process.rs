@@ -8,8 +8,7 @@ use crate::module::Module;
 use crate::rewrite::{OUT_OF_MEMORY, PAGE_BYTES, PAGES_OF_4_GIB};
 use crate::stderr_tail::StderrTail;
 use crate::streams::Stream;
-use netsplit_wasi_types::internal::Journal;
-use netsplit_wasi_types::{Boot, Input, Limits, Output, Reason};
+use netsplit_wasi_types::{Boot, Input, Journal, Limits, Output, Reason};
 
 /// So much of standard error is reported for a step that printed too much.
 const FLOOD_BYTES: usize = 4096;

@@ -8,15 +8,10 @@ mod reasons;
 mod text;
 
 pub use disk::{Disk, DiskChange};
+pub use journal::{Call, Journal};
 pub use reasons::{Reason, Refusal, Stop, Trap};
 use serde::{Deserialize, Serialize};
 pub use text::shortened;
-
-/// For Netsplit's own crates. It may change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::journal::{Call, Journal};
-}
 
 /// Everything that a program is started with. The same boot and the same inputs give the same outputs.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]

@@ -1,8 +1,7 @@
 //! A running program: its process, and the engine's instance that executes it.
 
 use crate::engines::{Machine, Shared};
-use netsplit_wasi_types::internal::Journal;
-use netsplit_wasi_types::{Input, Output};
+use netsplit_wasi_types::{Input, Journal, Output};
 use std::sync::{Mutex, PoisonError};
 
 /// A running program. It cannot be copied, but another instance that gets the same boot and inputs reaches the same state.
@@ -31,13 +30,11 @@ impl Instance {
     }
 
     /// The fuel that the latest step has used, or 0 if the program has stopped. For Netsplit's own crates.
-    #[doc(hidden)]
     pub fn instructions(&self) -> u64 {
         self.process.lock().instructions()
     }
 
     /// The calls of the latest step. For Netsplit's own crates.
-    #[doc(hidden)]
     pub fn journal(&self) -> Journal {
         self.process.lock().journal().clone()
     }

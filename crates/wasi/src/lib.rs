@@ -21,13 +21,8 @@ mod engines;
 mod instance;
 mod program;
 
+pub use engines::Engine;
 pub use instance::Instance;
 pub use netsplit_wasi_types::{Boot, Disk, DiskChange, Input, Limits, Output, Reason, Refusal, Stop, Trap};
 pub use program::Program;
-
-/// For Netsplit's own crates. It may change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::engines::Engine;
-    pub use crate::program::start_in;
-}
+pub use program::start_in;

@@ -5,7 +5,7 @@ use crate::engines::tiers::Tiers;
 use crate::engines::wasmi::Interpreted;
 use crate::engines::{Engine, Machine, Shared};
 use crate::instance::Instance;
-use netsplit_wasi_host::internal::{Module, Process};
+use netsplit_wasi_host::{Module, Process};
 use netsplit_wasi_types::{Boot, Reason, Refusal, Trap};
 use std::sync::{Arc, OnceLock};
 

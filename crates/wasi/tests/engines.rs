@@ -2,8 +2,7 @@
 //!
 //! If `NETSPLIT_BROWSER` is set, the two engines of the built page take part, through tests/e2e/engines.mjs.
 
-use netsplit_wasi::internal::{Engine, start_in};
-use netsplit_wasi::{Boot, Input, Output, Refusal};
+use netsplit_wasi::{Boot, Engine, Input, Output, Refusal, start_in};
 use serde_json::{Value, json};
 use std::io::{BufRead, BufReader, Write};
 use std::process::{Child, Command, Stdio};

@@ -1,8 +1,7 @@
 //! Modules that no compiler would make: damaged, for other targets, or with wild pointers.
 
 use crate::engines::Program;
-use netsplit_wasi::internal::Engine;
-use netsplit_wasi::{Boot, Input, Limits, Reason, Refusal, Trap};
+use netsplit_wasi::{Boot, Engine, Input, Limits, Reason, Refusal, Trap};
 
 const WASI: &str = "wasi_snapshot_preview1";
 const HEADER: &[u8] = b"\0asm\x01\0\0\0";

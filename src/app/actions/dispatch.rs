@@ -14,14 +14,14 @@ use crate::app::state::State;
 use crate::app::state::playing::run::SPEEDS;
 use crate::app::state::shell::command::Command;
 use crate::app::state::shell::ui::{Detail, Diagram, Dialog, Middle, Shelf, Text, Theme, Ui};
-use crate::draw::Axis;
 use crate::locale::{Language, word};
+use netsplit_analysis::picture::has_replicas;
+use netsplit_draw::Axis;
 use netsplit_protocols::picture::PictureKind;
-use netsplit_scenario::Selection;
+use netsplit_run::Selection;
 use netsplit_sim::{EventId, Intervention};
-use netsplit_study::internal::Address;
-use netsplit_study::picture::has_replicas;
-use netsplit_study::theory::PAGES;
+use netsplit_teaching::address::Address;
+use netsplit_teaching::theory::PAGES;
 
 impl Command {
     /// Does it.

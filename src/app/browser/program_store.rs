@@ -2,7 +2,7 @@
 
 use crate::app::browser;
 use js_sys::{Promise, Uint8Array};
-use netsplit_scenario::program::{Digest, program_bytes};
+use netsplit_program::{Digest, program_bytes};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 

@@ -2,7 +2,8 @@
 //! `cargo xtask publish` writes that into the page; any other page is a site of its own, without releases.
 
 use crate::app::browser;
-use netsplit_scenario::link::{self, Damage, LinkError};
+use netsplit_run::link;
+use netsplit_run::link::{Damage, LinkError};
 use web_sys::Url;
 
 /// The folder of a site that holds its releases. Its own page finds the release that made a link (www/releases).

@@ -3,10 +3,10 @@
 use crate::app::browser;
 use crate::worker::{BugTask, ExplainTask, FindTask, GradeTask, Order, RetestTask, Task, WorkerError};
 use js_sys::{Object, Reflect, Uint8Array};
-use netsplit_explore::internal::Answer;
-use netsplit_scenario::file;
-use netsplit_scenario::program::internal::javascript;
-use netsplit_scenario::program::{Digest, named, program_bytes};
+use netsplit_program::{Digest, javascript, program_bytes};
+use netsplit_run::file;
+use netsplit_run::program::named;
+use netsplit_search::grade::Answer;
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::closure::Closure;

@@ -3,7 +3,7 @@
 use super::worker_client::{WorkerClient, WorkerMessage, WorkerTask};
 use crate::app::browser;
 use crate::worker::{Exploration, FoundRun, Graded, SearchReport, WorkerError};
-use netsplit_explore::hunt::Covered;
+use netsplit_search::hunt::Covered;
 
 /// More workers than this are never started.
 const MOST: u64 = 8;

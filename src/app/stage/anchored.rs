@@ -3,12 +3,11 @@
 
 use super::{Board, Stage};
 use crate::app::browser;
-use crate::draw::Thing;
-use crate::draw::anchors::{Wanted, beside, least_distance, spread};
-use crate::draw::cluster::InboxPlace;
-use crate::draw::geometry::{Point, Rect, point};
+use netsplit_draw::cluster::InboxPlace;
+use netsplit_draw::geometry::{Point, Rect, point};
+use netsplit_draw::{Thing, Wanted, beside, least_distance, spread};
 use netsplit_sim::NodeId;
-use netsplit_text::internal::SharedSort;
+use netsplit_text::SharedSort;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 

@@ -3,10 +3,10 @@
 use super::{Board, Stage};
 use crate::app::state::State;
 use crate::app::state::analysis::comparison::leaf_through;
-use crate::draw::{Asked, Glance, Now, Palette, SpaceTimeView, Surface, Thing};
-use netsplit_scenario::Session;
+use netsplit_analysis::compare::Side;
+use netsplit_draw::{Asked, Glance, Now, Palette, SpaceTimeView, Surface, Thing};
+use netsplit_run::Session;
 use netsplit_sim::{EventId, Time};
-use netsplit_study::compare::Side;
 
 /// The diagram of the compared branch.
 #[derive(Default)]

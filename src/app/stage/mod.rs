@@ -14,16 +14,16 @@ use super::browser;
 use super::state::State;
 use super::state::lessons::theory::Theory;
 use super::state::shell::ui::{Dialog, Middle};
-use crate::draw::{
+pub(crate) use anchored::{INBOXES, REASONS};
+use compared_diagram::ComparedDiagram;
+use netsplit_analysis::compare::Side;
+use netsplit_draw::{
     ClusterView, Glance, Kind, Language, Lit, MeasuresView, Now, OperationsView, Palette, Showing, SpaceTimeView,
     Surface, Thing, TimelineView,
 };
-pub(crate) use anchored::{INBOXES, REASONS};
-use compared_diagram::ComparedDiagram;
-use netsplit_scenario::{Cursor, Selection, Session, View};
+use netsplit_run::{Cursor, Selection, Session, View};
 use netsplit_sim::{NodeId, Time};
-use netsplit_study::compare::Side;
-use netsplit_study::lesson::Lesson;
+use netsplit_teaching::lesson::Lesson;
 pub(crate) use pointing::Gesture;
 use pointing::Grip;
 use std::rc::Rc;

@@ -2,7 +2,7 @@
 
 use super::{Board, NOTCH, Stage};
 use crate::app::state::playing::run::CurrentRun;
-use crate::draw::Thing;
+use netsplit_draw::Thing;
 use netsplit_sim::{NodeId, Time};
 use web_sys::WheelEvent;
 

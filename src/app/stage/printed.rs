@@ -3,9 +3,9 @@
 use super::run_picture::RunPicture;
 use crate::app::state::shell::settings::apply_theme;
 use crate::app::state::shell::ui::Theme;
-use crate::draw::surface::Recording;
-use crate::draw::{Language, Palette};
-use netsplit_study::internal::practice::Scene;
+use netsplit_draw::surface::Recording;
+use netsplit_draw::{Language, Palette};
+use netsplit_teaching::practice::Scene;
 use netsplit_text::Bilingual;
 
 /// The size for which a problem's figure is laid out, in CSS pixels.
@@ -35,7 +35,7 @@ fn record(figure: &Scene, size: (f64, f64), palette: &Palette, language: Languag
 #[cfg(test)]
 mod tests {
     use super::*;
-    use netsplit_study::internal::practice::Kind;
+    use netsplit_teaching::practice::Kind;
 
     /// The requests, values and ring positions that a figure has, in order of their text.
     fn data(recording: &Recording) -> Vec<&str> {

@@ -3,15 +3,15 @@
 use crate::app::state::analysis::consistency;
 use crate::app::state::lessons::lesson::LessonState;
 use crate::app::state::playing::run::CurrentRun;
-use crate::draw::surface::Recording;
-use crate::draw::{
+use netsplit_draw::surface::Recording;
+use netsplit_draw::{
     Asked, ClusterView, Glance, Language, LessonStep, Now, Palette, Showing, SpaceTimeView, Surface, Thing,
 };
 use netsplit_protocols::picture::PictureKind;
-use netsplit_scenario::{Session, Tree};
+use netsplit_run::{Session, Tree};
 use netsplit_sim::{Intervention, NodeId, Time};
-use netsplit_study::lesson::internal::Direction;
-use netsplit_study::lesson::internal::notes::PlacedNote;
+use netsplit_teaching::lesson::Direction;
+use netsplit_teaching::lesson::notes::PlacedNote;
 use std::ops::Range;
 
 /// A picture of any kind, with what it has read of its run.

@@ -4,16 +4,13 @@ use super::run_picture::RunPicture;
 use crate::app::browser::MOST_PIXELS;
 use crate::app::state::State;
 use crate::app::state::playing::run::CurrentRun;
-use crate::draw::geometry::point;
-use crate::draw::metrics::Font;
-use crate::draw::phrase::{Phrase, Typesetter};
-use crate::draw::surface::Align;
-use crate::draw::{Language, Palette, Surface};
-use netsplit_scenario::Session;
+use netsplit_draw::geometry::point;
+use netsplit_draw::surface::Align;
+use netsplit_draw::{Font, Language, Palette, Phrase, Surface, Typesetter};
+use netsplit_run::Session;
 use netsplit_sim::card::{self, Item};
-use netsplit_study::lesson::internal::code_spans;
-use netsplit_study::lesson::internal::notes::{PlacedNote, begin};
-use netsplit_study::lesson::{Piece, pieces};
+use netsplit_teaching::lesson::notes::{PlacedNote, begin};
+use netsplit_teaching::lesson::{Piece, code_spans, pieces};
 
 /// The size of each figure, and the room around it, in CSS pixels.
 const FIGURE: (f64, f64) = (720.0, 440.0);
@@ -56,7 +53,6 @@ fn lines(text: &str, typesetter: Typesetter, width: f64) -> Vec<Vec<Word>> {
                     words.push(Word::Text(Font::Caption.shortened(&String::from_iter(word), width)));
                 }
             }
-            _ => {}
         }
     }
     let mut lines: Vec<Vec<Word>> = Vec::new();

@@ -3,12 +3,11 @@
 use super::run_picture::{Frame, RunPicture};
 use crate::app::browser;
 use crate::app::state::lessons::theory::Theory;
-use crate::draw::{Language, Palette, Surface, Thing};
-use netsplit_scenario::Session;
+use netsplit_draw::{Language, Palette, Surface, Thing};
+use netsplit_run::Session;
 use netsplit_sim::NodeId;
-use netsplit_study::internal::{request_times, theory_aids, wrong_nodes};
-use netsplit_study::lesson::internal::Direction;
-use netsplit_study::theory::Page;
+use netsplit_teaching::lesson::Direction;
+use netsplit_teaching::theory::{Page, request_times, theory_aids, wrong_nodes};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlCanvasElement;
 

@@ -3,14 +3,15 @@
 
 use super::run_picture::{Frame, RunPicture};
 use crate::app::browser::{self, site_files};
-use crate::draw::{Language, Palette, Surface};
-use netsplit_scenario::{Session, gallery, open_unhashed};
-use netsplit_study::internal::Address;
-use netsplit_study::lesson;
-use netsplit_study::lesson::internal::Direction;
-use netsplit_study::lesson::internal::puzzle::{Puzzle, play_start};
-use netsplit_study::picture::internal::{go_to_telling_moment, opening};
-use netsplit_study::theory::Game;
+use netsplit_analysis::picture::{go_to_telling_moment, opening};
+use netsplit_draw::{Language, Palette, Surface};
+use netsplit_run::puzzle::Puzzle;
+use netsplit_run::{Session, gallery, open_unhashed};
+use netsplit_teaching::address::Address;
+use netsplit_teaching::lesson;
+use netsplit_teaching::lesson::Direction;
+use netsplit_teaching::lesson::puzzle::play_start;
+use netsplit_teaching::theory::Game;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlCanvasElement;

@@ -2,9 +2,9 @@
 
 use super::bounce::{self, Rules};
 use super::load::{self, Cluster};
-use netsplit_explore::space::{Bounds, requests, shared};
 use netsplit_protocols::{Entry, raft::Raft};
-use netsplit_scenario::Scenario;
+use netsplit_run::Scenario;
+use netsplit_search::space::{Bounds, requests, shared};
 use netsplit_sim::{Setup, World};
 
 /// A measurement: what it is called, and what does the work and says how many events or states that was.

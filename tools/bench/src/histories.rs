@@ -4,9 +4,9 @@
 //! With a checkout of github.com/anishathalye/porcupine, it uses that project's 102 etcd histories and its 50-client
 //! history, which is too hard for a plain search. Otherwise it uses the 12 histories of our tests.
 
-use netsplit_check::formats::{self, Call};
-use netsplit_check::object::Object;
-use netsplit_check::verdict::{Budget, Verdict};
+use netsplit_histories::formats::{self, Call};
+use netsplit_histories::object::Object;
+use netsplit_histories::verdict::{Budget, Verdict};
 
 const PLENTY: Budget = Budget { steps: 1_000_000_000, bytes: 64 << 20 };
 
@@ -15,7 +15,7 @@ const TIMES: usize = 9;
 
 macro_rules! etcd {
     ($($number:literal)*) => {
-        [$(include_str!(concat!("../../../crates/check/tests/histories/etcd_0", $number, ".log"))),*]
+        [$(include_str!(concat!("../../../crates/histories/tests/histories/etcd_0", $number, ".log"))),*]
     };
 }
 

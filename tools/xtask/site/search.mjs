@@ -71,7 +71,7 @@ async function writeIndex(folder, { tag }, hits) {
 /** The English for Chinese words: first from the gallery's synonyms, whose rows begin in English, and then from the manual's own list. */
 function dictionary() {
   const english = {};
-  for (const file of ["crates/study/src/synonyms/table.txt", "www/read/chinese.txt"]) {
+  for (const file of ["crates/teaching/src/synonyms/table.txt", "www/read/chinese.txt"]) {
     for (const row of read(ROOT, file).split("\n").filter((line) => !line.startsWith("#"))) {
       const [first, ...others] = row.split("=")[0].split(",").map((phrase) => phrase.trim());
       if (/\p{Script=Han}/u.test(first)) continue;

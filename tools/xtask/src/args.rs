@@ -41,7 +41,7 @@ cargo xtask test [WORD] [--quick | --all | --long] [--lint] [--only STEP]... [--
 cargo xtask lint [--only STEP]... [--skip STEP]... [--again]
     Runs the formatters and linters, and compares the public items with those of the latest release. The options are
     those of test.
-    Steps: fmt, javascript, workflows, lock-files, clippy, shapes, rust-node, go-node, python-node, clippy-wasm
+    Steps: fmt, javascript, workflows, lock-files, clippy, rust-node, go-node, python-node, clippy-wasm
 
 cargo xtask bless
     Writes the recorded results anew: transcripts, hashes, links, tables of rules, missing rows of docs/bugs.md,

@@ -19,9 +19,7 @@ pub fn bless(project: &Project) -> Result<ExitCode, Failure> {
         let status = tests.args(["--tests", "--quiet", "--"]).args(TESTS).env("NETSPLIT_BLESS", "1").status();
         passed &= status.map_err(|error| format!("cannot run cargo: {error}"))?.success();
     }
-    let shapes = project.command("cargo", &["run", "-qp", "netsplit-shapes", "bless"]).status();
-    let compatible = shapes.map_err(|error| format!("cannot run cargo: {error}"))?.success();
     bugs::add_missing(project)?;
     report::note("read `git diff` before you commit: a changed hash means that old links show another run");
-    Ok(ExitCode::from(u8::from(!(passed && compatible))))
+    Ok(ExitCode::from(u8::from(!passed)))
 }

@@ -10,16 +10,16 @@ use crate::project::{entries, protocols};
 use crate::{Failure, folders, named};
 
 /// Where the texts of the theory pages are.
-const THEORY: &str = "crates/study/src/theory/texts";
+const THEORY: &str = "crates/teaching/src/theory/texts";
 /// The folder of a protocol that holds the notes of its scenarios, and that of the site.
 const NOTES: &str = "notes";
 /// The file that the gallery's search loads.
 const SEARCHED: &str = "search.txt";
 /// The folders of the chapters, lessons and puzzles, each with its name in the site (`Address::built_in_file`).
 pub const TEACHING: [(&str, &str); 3] = [
-    ("crates/study/course", "netsplit-course"),
-    ("crates/study/lessons", "lessons"),
-    ("crates/study/puzzles", "puzzles"),
+    ("crates/teaching/course", "netsplit-course"),
+    ("crates/teaching/lessons", "lessons"),
+    ("crates/teaching/puzzles", "puzzles"),
 ];
 /// What stands before each scenario; its full name follows, up to the end of the line (`gallery::shelve`).
 const MARK: char = '\u{1e}';

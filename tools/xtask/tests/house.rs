@@ -58,7 +58,8 @@ fn crates() -> Vec<String> {
 fn packages() -> Vec<PathBuf> {
     let crates = crates().into_iter().map(|package| root().join("crates").join(package));
     let tools = fs::read_dir(root().join("tools")).expect("the tools").flatten().map(|entry| entry.path());
-    let folders = crates.flat_map(|folder| [folder.join("tests"), folder]).chain(tools);
+    let folders =
+        crates.flat_map(|folder| [folder.join("tests"), folder]).chain(tools).chain([root().join("tests/stored")]);
     folders.filter(|folder| folder.join("Cargo.toml").is_file()).collect()
 }
 
@@ -207,14 +208,14 @@ fn every_file_of_tests_is_part_of_its_program() {
 fn dependencies_point_one_way() {
     let layers: [&[&str]; 9] = [
         &["text", "consistency"],
-        &["sim", "check", "plot"],
-        &["protocols/common", "query"],
+        &["sim", "histories", "plot"],
+        &["protocols/common", "conditions"],
         &["script"],
         &["protocols"],
         &["run"],
-        &["study"],
-        &["scenario"],
-        &["explore", "exchange"],
+        &["analysis"],
+        &["search", "teaching", "exchange"],
+        &["draw"],
     ];
     let depends = |package: &str, other: &str| {
         let name = format!("netsplit-{}", other.trim_start_matches("protocols/"));
@@ -228,11 +229,11 @@ fn dependencies_point_one_way() {
         }
     }
     for package in simulated() {
-        assert!(!depends(&package, "check"), "{package} would wait for it");
+        assert!(!depends(&package, "histories"), "{package} would wait for it");
         // A program's invariants are conditions. That crate already waits longer, for `maelstrom`.
-        assert!(!depends(&package, "query") || package == "program", "{package} would wait for it");
+        assert!(!depends(&package, "conditions") || package == "program", "{package} would wait for it");
     }
-    assert!(depends("study", "run"), "dependencies are recognised");
+    assert!(depends("analysis", "run"), "dependencies are recognised");
 }
 
 /// The engine serves all protocols alike; the page and the command line learn of them from the catalogue, so that a
@@ -245,9 +246,15 @@ fn engine_page_and_command_line_name_no_protocol() {
     assert!(["raft", "ping", "chord"].iter().all(|known| names.iter().any(|name| name == known)));
     // An option of `fetch`, and an exercise.
     let other_meanings = [("src/app/browser/site_files.rs", "cache"), ("src/parity.rs", "mutual_exclusion")];
-    for folder in
-        ["crates/sim/src", "crates/query/src", "crates/explore/src", "crates/exchange/src", "crates/cli/src", "src"]
-    {
+    for folder in [
+        "crates/sim/src",
+        "crates/conditions/src",
+        "crates/search/src",
+        "crates/exchange/src",
+        "crates/draw/src",
+        "crates/cli/src",
+        "src",
+    ] {
         for (file, text) in sources(folder) {
             let code = code(&text);
             for name in names.iter().filter(|name| !other_meanings.contains(&(file.as_str(), name.as_str()))) {
@@ -268,7 +275,15 @@ fn page_command_line_and_searches_do_not_test_the_kind_of_a_run() {
             || [".is_log()", ".script().is_some()", ".script().is_none()"].iter().any(|call| line.contains(call))
     };
     assert!(tests_kind("if about.name == program::PROGRAM {") && !tests_kind("if about.name == current {"));
-    for folder in ["crates/study/src", "crates/explore/src", "crates/exchange/src", "crates/cli/src", "src"] {
+    for folder in [
+        "crates/analysis/src",
+        "crates/teaching/src",
+        "crates/draw/src",
+        "crates/search/src",
+        "crates/exchange/src",
+        "crates/cli/src",
+        "src",
+    ] {
         for (file, text) in sources(folder) {
             assert_eq!(code(&text).lines().find(|line| tests_kind(line)), None, "{file} must ask `Capabilities`");
         }
@@ -284,10 +299,14 @@ fn the_page_writes_its_texts_with_words_or_told() {
         "src/locale/mod.rs",
         "src/app/state/gallery/builder/format.rs",
         "src/app/state/gallery/builder/faults.rs",
-        "src/draw/wording.rs",
+        "crates/draw/src/wording.rs",
     ];
     let mut found = 0;
-    for (file, text) in sources("src").into_iter().filter(|(file, _)| !exempt.contains(&file.as_str())) {
+    for (file, text) in sources("src")
+        .into_iter()
+        .chain(sources("crates/draw/src"))
+        .filter(|(file, _)| !exempt.contains(&file.as_str()))
+    {
         let code = without_tests(&text).into_iter();
         let code: String = code.filter(|line| !line.trim_start().starts_with("//")).collect();
         // Even pieces are code, and odd pieces are the contents of strings.
@@ -333,7 +352,7 @@ fn no_state_is_as_wide_as_a_pointer() {
     let all = sources("crates/protocols").into_iter().chain(sources("crates/script/src/script"));
     for (file, text) in all.filter(|(file, _)| !file.contains("/tests/") && !file.contains("/lab/")) {
         // These two list the parts that nodes play, which no process keeps.
-        let describes_parts = file.ends_with("src/entry.rs") || file.ends_with("common/src/internal/start.rs");
+        let describes_parts = file.ends_with("src/entry.rs") || file.ends_with("common/src/start.rs");
         for narrow in ["Vec<usize>", "[usize]", "[usize;", "Map<usize", "Set<usize>", "*const", "*mut"] {
             assert!(describes_parts || !code(&text).contains(narrow), "{file} has {narrow}");
         }

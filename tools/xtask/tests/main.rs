@@ -1,7 +1,6 @@
 //! What holds for the whole project.
 
 mod house;
-mod interventions;
 mod modules;
 mod sentences;
 mod shared_build;

@@ -6,19 +6,21 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
-const SOURCES: [&str; 16] = [
+const SOURCES: [&str; 18] = [
     "src",
-    "crates/check/src",
+    "crates/histories/src",
     "crates/cli/src",
     "crates/exchange/src",
-    "crates/explore/src",
+    "crates/search/src",
     "crates/maelstrom/src",
     "crates/node/src",
     "crates/plot/src",
-    "crates/query/src",
+    "crates/conditions/src",
     "crates/run/src",
+    "crates/teaching/src",
+    "crates/draw/src",
     "crates/sim/src",
-    "crates/study/src",
+    "crates/analysis/src",
     "crates/text/src",
     "crates/wasi-host/src",
     "crates/wasi/src",

@@ -43,12 +43,12 @@ const EXCEPTIONS: &[(&str, &str)] = &[
     ("file/read/notes.rs", "it.en.chars().count().max(it.zh.chars().count())"),
     ("run/notes.rs", "note.text.en.chars().count()"),
     ("picture/telling.rs", "line.en.split(' ').count()"),
-    ("study/src/why/failure.rs", "fact.text.chars().count()"),
+    ("analysis/src/why/failure.rs", "fact.text.chars().count()"),
     ("told/ending.rs", "headline.en.chars().count()"),
     ("told/mod.rs", "text.en.chars().count()"),
     ("told/paragraphs.rs", ".en.chars().count() < room"),
     // A released card holds a Lamport clock as digits.
-    ("study/src/picture/mod.rs", "number.en.parse()"),
+    ("analysis/src/picture/mod.rs", "number.en.parse()"),
     // `line_of_mistake` is released, and is given nothing but the sentence.
     ("script/judge.rs", "evidence.text.strip_prefix("),
 ];

@@ -46,10 +46,10 @@ fn every_native_build_of_tests_shares_the_optimised_crates() {
         let native = |choice: &[&str]| packages(&[&["--target=x86_64-unknown-linux-gnu", edges], choice].concat());
         let with_wasmtime = native(&["--workspace", "--exclude=netsplit"]);
         let optimised =
-            native(&["--no-default-features", "-pnetsplit-explore", "-pnetsplit-exchange", "-pnetsplit-wasi"]);
+            native(&["--no-default-features", "-pnetsplit-search", "-pnetsplit-exchange", "-pnetsplit-wasi"]);
         let mut shared: BTreeSet<String> = optimised.iter().map(|package| name(package)).collect();
         shared.retain(|package| !package.starts_with("netsplit-wasi "));
-        for tests in ["netsplit-consensus-tests", "netsplit-explore-tests", "netsplit-twin"] {
+        for tests in ["netsplit-consensus-tests", "netsplit-search-tests", "netsplit-twin"] {
             let alone = native(&["--no-default-features", "--package=workspace-hack", "--package", tests]);
             let differing = alone.difference(&with_wasmtime).find(|package| shared.contains(&name(package)));
             assert_eq!(differing, None, "name the missing features in tools/workspace-hack/Cargo.toml");

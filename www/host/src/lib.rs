@@ -1,7 +1,7 @@
 //! `netsplit-wasi-host` for JavaScript. `www/engine.js` runs programs in the browser's own engine, and passes their calls to
 //! this file. Its items are those of that crate, and values cross as JSON.
 
-use netsplit_wasi_host::internal::{self as host, CALLS, Global};
+use netsplit_wasi_host::{CALLS, Global};
 use wasm_bindgen::prelude::*;
 
 #[wasm_bindgen]
@@ -20,7 +20,7 @@ extern "C" {
     fn set(this: &Guest, global: u32, value: i64);
 }
 
-impl host::Guest for &Guest {
+impl netsplit_wasi_host::Guest for &Guest {
     fn size(&mut self) -> u64 {
         Guest::size(self).into()
     }
@@ -53,12 +53,12 @@ pub fn globals() -> Vec<String> {
 /// The `Refusal` of a module that the browser cannot compile.
 #[wasm_bindgen]
 pub fn damaged(error: &str) -> String {
-    serde_json::to_string(&host::Module::damaged(error)).unwrap_or_default()
+    serde_json::to_string(&netsplit_wasi_host::Module::damaged(error)).unwrap_or_default()
 }
 
 /// A checked module.
 #[wasm_bindgen]
-pub struct Module(host::Module);
+pub struct Module(netsplit_wasi_host::Module);
 
 #[wasm_bindgen]
 impl Module {
@@ -68,7 +68,9 @@ impl Module {
     /// It is no program. The error is a string, with the `Refusal`.
     #[wasm_bindgen(constructor)]
     pub fn new(wasm: &[u8]) -> Result<Module, String> {
-        host::Module::new(wasm).map(Module).map_err(|refusal| serde_json::to_string(&refusal).unwrap_or_default())
+        netsplit_wasi_host::Module::new(wasm)
+            .map(Module)
+            .map_err(|refusal| serde_json::to_string(&refusal).unwrap_or_default())
     }
 
     /// What the browser compiles.
@@ -79,7 +81,7 @@ impl Module {
 
 /// The host's side of one instance.
 #[wasm_bindgen]
-pub struct Process(host::Process);
+pub struct Process(netsplit_wasi_host::Process);
 
 #[wasm_bindgen]
 impl Process {
@@ -89,7 +91,7 @@ impl Process {
     /// The text is no `Boot`.
     #[wasm_bindgen(constructor)]
     pub fn new(module: &Module, boot: &str) -> Result<Process, JsError> {
-        Ok(Process(host::Process::new(&module.0, serde_json::from_str(boot)?)))
+        Ok(Process(netsplit_wasi_host::Process::new(&module.0, serde_json::from_str(boot)?)))
     }
 
     /// Whether none of its code may run any more.

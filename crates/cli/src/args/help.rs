@@ -2,7 +2,7 @@
 
 use clap::Command;
 use clap::error::{ContextKind, ContextValue, Error};
-use netsplit_scenario::gallery;
+use netsplit_run::gallery;
 use netsplit_text::words::nearest;
 
 /// No line of help is longer.

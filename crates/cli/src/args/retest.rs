@@ -1,7 +1,7 @@
 //! The arguments of `netsplit retest`.
 
 use clap::Args;
-use netsplit_explore::internal::retest::USUAL_WORK;
+use netsplit_search::retest::USUAL_WORK;
 use std::path::PathBuf;
 
 /// What to retest.

@@ -2,12 +2,12 @@
 
 use super::values::seed;
 use clap::Args;
-use netsplit_scenario::internal::Additions;
-use netsplit_scenario::internal::faults::{POWER_CUT, read_nemesis};
-use netsplit_scenario::program::internal::{Checks, Rules};
-use netsplit_scenario::program::maelstrom::internal::{BUDGET, workload_choices, workload_name};
-use netsplit_scenario::program::maelstrom::{Consistency, Test, Topology, Workload};
-use netsplit_scenario::program::{LatencyDist, Nemesis, Options};
+use netsplit_program::{Checks, Rules};
+use netsplit_run::faults::POWER_CUT;
+use netsplit_run::program::maelstrom::{
+    BUDGET, Consistency, Test, Topology, Workload, workload_choices, workload_name,
+};
+use netsplit_run::program::{Additions, LatencyDist, Nemesis, Options, read_nemesis};
 use netsplit_sim::Span;
 use std::ffi::OsString;
 use std::num::NonZeroU32;

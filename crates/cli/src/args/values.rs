@@ -2,11 +2,11 @@
 
 use super::{FormatArgument, Levels};
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
-use netsplit_check::formats::Format;
-use netsplit_check::workload::{Promise, Workload};
+use netsplit_analysis::find::Pattern;
 use netsplit_exchange::ExportFormat;
+use netsplit_histories::formats::Format;
+use netsplit_histories::workload::{Promise, Workload};
 use netsplit_sim::{Span, Time};
-use netsplit_study::find::Pattern;
 use std::ops::Range;
 
 pub(super) fn pattern(text: &str) -> Result<Pattern, String> {

@@ -8,7 +8,7 @@ use crate::args::BuildArgs;
 use crate::input::InputError;
 use crate::{CommandError, ExitStatus, remark};
 use error::BuildError;
-use netsplit_scenario::program::internal::blocking_calls;
+use netsplit_program::blocking_calls;
 use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};

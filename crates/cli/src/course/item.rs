@@ -3,9 +3,9 @@
 use crate::input::{self, LessonFile, labs};
 use crate::published::Source;
 use crate::site;
-use netsplit_scenario::file::{self, Kind};
-use netsplit_scenario::{Scenario, gallery};
-use netsplit_study::internal::{Address, AddressError, SitePath};
+use netsplit_run::file::Kind;
+use netsplit_run::{Scenario, file, gallery};
+use netsplit_teaching::address::{Address, AddressError, SitePath};
 use netsplit_text::words::{listed, nearest};
 
 const NO_ITEM: &str = "a course cannot be an item of a course";

@@ -3,8 +3,9 @@
 use super::item;
 use crate::input;
 use crate::published::Source;
-use netsplit_scenario::file::{self, Kind};
-use netsplit_study::internal::{Address, SitePath};
+use netsplit_run::file;
+use netsplit_run::file::Kind;
+use netsplit_teaching::address::{Address, SitePath};
 use std::collections::BTreeSet;
 
 /// What some courses lead to.

@@ -14,7 +14,7 @@ use super::{absent, archive, links, main_file, names, owner, same};
 use crate::args::GradeArgs;
 use crate::input::labs;
 use crate::remark;
-use netsplit_scenario::{gallery, link};
+use netsplit_run::{gallery, link};
 use netsplit_text::words::quoted;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;

@@ -1,7 +1,7 @@
 //! A file that was handed in: on the disk, or unpacked into memory.
 
 use super::form;
-use netsplit_scenario::program::Digest;
+use netsplit_program::Digest;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 

@@ -3,7 +3,7 @@
 use super::file::{File, is_ignored};
 use super::{archive, names};
 use crate::io_error::describe;
-use netsplit_scenario::program::internal::javascript::LIBRARY;
+use netsplit_program::javascript::LIBRARY;
 use std::collections::BTreeMap;
 use std::path::Path;
 use unicode_normalization::UnicodeNormalization;

@@ -3,8 +3,8 @@
 use super::cells::SEPARATORS;
 use super::links::has_link;
 use crate::io_error::describe;
-use netsplit_scenario::program::internal::javascript::{is_javascript, typescript_advice};
-use netsplit_scenario::{file, program};
+use netsplit_program::javascript::{is_javascript, typescript_advice};
+use netsplit_run::{file, program};
 use std::io::Read;
 use std::path::Path;
 

@@ -1,8 +1,8 @@
 //! Finds the link in what somebody has pasted into a form or a mail.
 
 use super::wrapping::readings;
-use netsplit_scenario::Scenario;
-use netsplit_scenario::link::{LONGEST_LINK, LinkError, decode, lesson};
+use netsplit_run::Scenario;
+use netsplit_run::link::{LONGEST_LINK, LinkError, decode, lesson};
 use netsplit_text::words::quoted;
 
 /// The link to a script is longer than this, and names, dates and numbers are shorter.

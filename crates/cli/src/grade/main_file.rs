@@ -6,7 +6,7 @@ use super::links::has_link;
 use super::schedule::Doubt;
 use super::{names, project};
 use crate::remark;
-use netsplit_scenario::program::internal::javascript::LIBRARY;
+use netsplit_program::javascript::LIBRARY;
 use netsplit_text::words::listed;
 use std::collections::BTreeSet;
 

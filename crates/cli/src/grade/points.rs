@@ -2,7 +2,7 @@
 
 use super::schedule::Grade;
 use crate::args::GradeArgs;
-use netsplit_explore::internal::Assignment;
+use netsplit_search::grade::Assignment;
 
 /// What the levels are worth.
 pub struct Scale {

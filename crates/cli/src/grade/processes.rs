@@ -7,8 +7,9 @@ use super::staged::Staged;
 use crate::input::InputError;
 use crate::test::{LevelFailure, test_level};
 use crate::{CommandError, remark};
-use netsplit_scenario::internal::lab::{LabFile, Level};
-use netsplit_scenario::program::{Digest, Nemesis};
+use netsplit_program::Digest;
+use netsplit_run::lab::{LabFile, Level};
+use netsplit_run::program::Nemesis;
 use netsplit_text::words::listed;
 use std::path::Path;
 

@@ -12,10 +12,10 @@ use super::schedule::Doubt;
 use super::solutions::{self, Content, PACKED, Submission, refusal, script};
 use super::{archive, main_file, names};
 use crate::programs;
-use netsplit_explore::internal::{Answer, Assignment};
-use netsplit_scenario::file;
-use netsplit_scenario::internal::lab::LabFile;
-use netsplit_scenario::program::internal::javascript::{LIBRARY, bundle, is_javascript, typescript_advice};
+use netsplit_program::javascript::{LIBRARY, bundle, is_javascript, typescript_advice};
+use netsplit_run::file;
+use netsplit_run::lab::LabFile;
+use netsplit_search::grade::{Answer, Assignment};
 use netsplit_text::words::quoted;
 
 const NOT_SIMULATED: &str = "this program cannot be simulated. `netsplit grade --processes` runs it on this machine";

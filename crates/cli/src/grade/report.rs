@@ -8,7 +8,7 @@ use super::solutions::Submission;
 use super::table::{Entry, Table};
 use crate::args::GradeArgs;
 use crate::{CommandError, remark};
-use netsplit_explore::internal::Assignment;
+use netsplit_search::grade::Assignment;
 use netsplit_text::{Bilingual, line};
 use serde_json::json;
 use std::io::{Result, Write};

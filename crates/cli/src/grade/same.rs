@@ -2,9 +2,10 @@
 
 use super::file::code_digest;
 use super::solutions::{Content, Submission};
-use netsplit_explore::internal::{Answer, Assignment};
-use netsplit_scenario::program::internal::javascript::{LIBRARY, files};
-use netsplit_scenario::program::{self, Digest};
+use netsplit_program::Digest;
+use netsplit_program::javascript::{LIBRARY, files};
+use netsplit_run::program;
+use netsplit_search::grade::{Answer, Assignment};
 use netsplit_text::words::listed;
 use std::collections::BTreeMap;
 

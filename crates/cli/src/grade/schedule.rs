@@ -1,8 +1,7 @@
 //! Shares the batches of all solutions between threads.
 
 use crate::{progress, remark};
-use netsplit_explore::grade::{FailingRun, Failure, Finding, Grading};
-use netsplit_explore::internal::{Answer, Assignment, Candidate};
+use netsplit_search::grade::{Answer, Assignment, Candidate, FailingRun, Failure, Finding, Grading};
 use netsplit_text::Bilingual;
 use std::io;
 use std::path::PathBuf;

@@ -5,10 +5,10 @@ use super::processes::Process;
 use super::schedule::Doubt;
 use crate::programs::{self, ProgramError};
 use crate::remark;
-use netsplit_explore::internal::Answer;
-use netsplit_scenario::internal::held;
-use netsplit_scenario::internal::lab::{LabFile, MAIN};
-use netsplit_scenario::{Scenario, link, program};
+use netsplit_run::lab::{LabFile, MAIN};
+use netsplit_run::program::{self, held};
+use netsplit_run::{Scenario, link};
+use netsplit_search::grade::Answer;
 
 /// Why a workbook, a document or an archive is not read.
 pub const PACKED: &str = "this is a workbook, a document or an archive: save it as CSV or text, or unpack it";

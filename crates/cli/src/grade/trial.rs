@@ -10,7 +10,7 @@ use super::schedule::{self, Grade};
 use super::solutions::{self, Content, Submission};
 use crate::published::Source;
 use crate::threads::threads;
-use netsplit_explore::internal::{Answer, Assignment};
+use netsplit_search::grade::{Answer, Assignment};
 use std::path::Path;
 
 /// A file with more bytes, such as a lecture's video, is not tried as a solution.

@@ -1,6 +1,6 @@
 //! The files that come with Netsplit, which the page loads from its site. The command holds them itself.
 
-use netsplit_study::internal::Address;
+use netsplit_teaching::address::Address;
 
 /// The notes of the gallery's scenarios, each with the scenario's full name. build.rs collects them.
 #[cfg(not(doc))]

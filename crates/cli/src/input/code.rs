@@ -3,11 +3,10 @@
 use super::{Input, InputError, find};
 use crate::programs;
 use crate::remark;
-use netsplit_scenario::catalogue::SCRIPT;
-use netsplit_scenario::check::check;
-use netsplit_scenario::internal::faults;
-use netsplit_scenario::program::{self, SAVED_ENDING};
-use netsplit_scenario::{Scenario, gallery, script};
+use netsplit_run::catalogue::SCRIPT;
+use netsplit_run::check::check;
+use netsplit_run::program::SAVED_ENDING;
+use netsplit_run::{Scenario, faults, gallery, program, script};
 use netsplit_sim::Time;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};

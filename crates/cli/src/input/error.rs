@@ -2,9 +2,9 @@
 
 use crate::io_error::describe;
 use crate::programs::ProgramError;
-use netsplit_scenario::link::LinkError;
-use netsplit_scenario::{Unplayable, file};
-use netsplit_study::vary::Invariable;
+use netsplit_analysis::vary::Invariable;
+use netsplit_run::link::LinkError;
+use netsplit_run::{Unplayable, file};
 
 /// Why there is nothing to run.
 #[derive(Debug, thiserror::Error)]

@@ -2,9 +2,9 @@
 
 use super::InputError;
 use crate::{input_files, log_file, programs, shell};
-use netsplit_scenario::link::LONGEST_LINK;
-use netsplit_scenario::program::internal::javascript::{is_javascript, typescript_advice};
-use netsplit_scenario::{file, program};
+use netsplit_program::javascript::{is_javascript, typescript_advice};
+use netsplit_run::link::LONGEST_LINK;
+use netsplit_run::{file, program};
 use std::io::Read;
 use std::path::Path;
 

@@ -3,8 +3,8 @@
 use super::error::InputError;
 use super::files::file_text;
 use crate::site;
-use netsplit_scenario::internal::lab::{self, LabFile, NAMES, Origin, PREFIX, SiteLab};
-use netsplit_scenario::{Scenario, file};
+use netsplit_run::lab::{LabFile, NAMES, Origin, PREFIX, SiteLab};
+use netsplit_run::{Scenario, file, lab};
 
 /// The site's lab at an address such as `lab/echo`. Nothing if the address does not begin so.
 pub fn at(address: &str) -> Option<Result<LabFile, InputError>> {

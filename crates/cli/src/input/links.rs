@@ -2,9 +2,8 @@
 
 use super::{Input, InputError};
 use crate::remark;
-use netsplit_scenario::internal::drawing;
-use netsplit_scenario::link::{self, Link, LinkError, decode};
-use netsplit_scenario::{Problem, file, script};
+use netsplit_run::link::{LinkError, decode};
+use netsplit_run::{Link, Problem, drawing, file, link, script};
 
 /// The file of a lesson or of notes, with what its link says beside it.
 pub struct LessonFile {

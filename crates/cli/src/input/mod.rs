@@ -21,14 +21,16 @@ use crate::programs::{self, ProgramError};
 use crate::{input_files, remark};
 use files::{opened, refuse_source_code, run_text};
 use links::{as_link, of_link};
-use netsplit_scenario::check::check;
-use netsplit_scenario::internal::Capabilities;
-use netsplit_scenario::internal::lab::LabFile;
-use netsplit_scenario::internal::notes::name_and_note;
-use netsplit_scenario::{Cursor, Expectation, Scenario, Session, Tree, file, gallery, open, open_to_judge, program};
+use netsplit_analysis::assumptions::is_taken_over;
+use netsplit_run::check::check;
+use netsplit_run::lab::LabFile;
+use netsplit_run::notes::name_and_note;
+use netsplit_run::{
+    Capabilities, Cursor, Expectation, Scenario, Session, Tree, file, gallery, open, open_to_judge, program,
+};
 use netsplit_sim::{Planned, Span, Time};
-use netsplit_study::internal::{Address, is_taken_over};
-use netsplit_study::lesson;
+use netsplit_teaching::address::Address;
+use netsplit_teaching::lesson;
 use script_file::{scenario_of_script, with_script};
 use std::path::Path;
 
@@ -194,7 +196,7 @@ fn of_lab(name: &str, lab: &LabFile) -> Result<Input, InputError> {
 /// The run of a lesson, played as it is meant, or the run that notes are about.
 fn of_lesson(name: &str, LessonFile { text, step, run }: LessonFile) -> Result<Input, InputError> {
     if file::has_notes(&text) {
-        let notes = lesson::internal::notes::read(&text, run.as_ref().map(|link| &link.scenario))
+        let notes = netsplit_teaching::lesson::notes::read(&text, run.as_ref().map(|link| &link.scenario))
             .map_err(|error| InputError::File(name.to_owned(), error))?;
         return Ok(match run {
             Some(link) => Input { notes: Some(text), ..of_link(*link) },

@@ -1,8 +1,8 @@
 //! Finds a practice problem.
 
 use super::error::InputError;
-use netsplit_study::internal::practice::{KINDS, Kind};
-use netsplit_study::internal::{Address, AddressError};
+use netsplit_teaching::address::{Address, AddressError};
+use netsplit_teaching::practice::{KINDS, Kind};
 use netsplit_text::words::nearest;
 
 /// What the address of every problem begins with.

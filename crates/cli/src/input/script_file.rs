@@ -3,9 +3,8 @@
 use super::files::file_text;
 use super::{Input, InputError};
 use crate::remark;
-use netsplit_scenario::internal::{RunMistake, mistake};
-use netsplit_scenario::session::Recorded;
-use netsplit_scenario::{Session, file};
+use netsplit_run::{Recorded, Session, file};
+use netsplit_script::script::{RunMistake, mistake};
 use netsplit_sim::EventId;
 use std::borrow::Cow;
 use std::ops::Range;

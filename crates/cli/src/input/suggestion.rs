@@ -1,7 +1,7 @@
 //! Suggests a scenario for a name that is none.
 
-use netsplit_scenario::internal::{SANDBOX, sandbox_name};
-use netsplit_scenario::{catalogue, gallery};
+use netsplit_run::sandbox::{SANDBOX, sandbox_name};
+use netsplit_run::{catalogue, gallery};
 use netsplit_text::words::nearest;
 
 /// The end of a sentence that refuses `name`. Whoever has named a protocol means one of its scenarios.

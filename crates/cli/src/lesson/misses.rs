@@ -1,10 +1,11 @@
 //! Finds the actions of a step that hit nobody, and what it looks at in vain.
 
 use crate::misses::reason;
-use netsplit_scenario::{NodeNow, Session};
+use netsplit_analysis::{Miss, misses};
+use netsplit_run::{NodeNow, Session};
 use netsplit_sim::{EventId, Target};
-use netsplit_study::internal::{Miss, misses};
-use netsplit_study::lesson::{self, Step};
+use netsplit_teaching::lesson;
+use netsplit_teaching::lesson::Step;
 
 /// A hint names at most so many nodes.
 const MOST_NAMED: usize = 12;

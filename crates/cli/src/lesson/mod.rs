@@ -9,13 +9,15 @@ use crate::args::LessonArgs;
 use crate::input::{self, InputError, LessonFile};
 use crate::{CommandError, ExitStatus, list};
 use misses::Before;
-use netsplit_scenario::{Refusal, Session, file};
+use netsplit_analysis::transcript::Transcript;
+use netsplit_run::lesson::{Aids, Bilingual};
+use netsplit_run::puzzle::{Effect, Puzzle};
+use netsplit_run::{Refusal, Session, file};
 use netsplit_sim::{EventId, Span, Target, Time};
-use netsplit_study::internal::Address;
-use netsplit_study::lesson::internal::puzzle::{Effect, Puzzle, play_start};
-use netsplit_study::lesson::internal::{Direction, PUZZLES, unseen};
-use netsplit_study::lesson::{self, Aids, Bilingual, Lesson, NAMES, Picking, Step};
-use netsplit_study::transcript::Transcript;
+use netsplit_teaching::address::Address;
+use netsplit_teaching::lesson::puzzle::play_start;
+use netsplit_teaching::lesson::{Direction, Lesson, NAMES, Picking, Step, unseen};
+use netsplit_teaching::{PUZZLES, lesson};
 use std::io::Write;
 
 /// Nobody waits longer than this for a step to be over.
@@ -127,7 +129,7 @@ fn unknown(name: &str) -> InputError {
     if let Some(refusal) = input::practice::refusal(name) {
         return refusal;
     }
-    if netsplit_scenario::gallery::find(name).is_some() {
+    if netsplit_run::gallery::find(name).is_some() {
         return InputError::Unknown(format!(
             "the scenario {name} has no notes. `netsplit run {name}` prints its events"
         ));

@@ -2,13 +2,14 @@
 
 use crate::CommandError;
 use crate::input::{InputError, LessonFile};
-use netsplit_scenario::file::FileError;
-use netsplit_scenario::{Scenario, Session, Tree};
+use netsplit_analysis::transcript::Transcript;
+use netsplit_run::file::FileError;
+use netsplit_run::lesson::Bilingual;
+use netsplit_run::{Scenario, Session, Tree};
 use netsplit_sim::card::{self, Item};
 use netsplit_sim::{Localise, Planned};
-use netsplit_study::lesson::Bilingual;
-use netsplit_study::lesson::internal::notes::{self, Note, Notes, PlacedNote, begin, place};
-use netsplit_study::transcript::Transcript;
+use netsplit_teaching::lesson::notes;
+use netsplit_teaching::lesson::notes::{Note, Notes, PlacedNote, begin, place};
 use std::io::Write;
 
 /// The notes of a file or a link, and the moves of their run.

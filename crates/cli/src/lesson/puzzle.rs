@@ -1,10 +1,12 @@
 //! Prints a puzzle, and judges its recorded solution.
 
 use crate::CommandError;
-use netsplit_scenario::Session;
+use netsplit_run::Session;
+use netsplit_run::lesson::Bilingual;
+use netsplit_run::puzzle::Puzzle;
 use netsplit_sim::Localise;
-use netsplit_study::lesson::Bilingual;
-use netsplit_study::lesson::internal::puzzle::{self, Puzzle, PuzzleVerdict};
+use netsplit_teaching::lesson::puzzle;
+use netsplit_teaching::lesson::puzzle::PuzzleVerdict;
 use std::io::Write;
 
 /// Plays the solution from the puzzle's start. Returns the mistake, if it does not solve the puzzle.

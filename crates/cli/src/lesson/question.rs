@@ -2,17 +2,16 @@
 
 use crate::CommandError;
 use crate::input::InputError;
-use netsplit_explore::internal::change::{ChangeSearch, Finding};
-use netsplit_explore::internal::why_change_is_unknown;
-use netsplit_scenario::internal::puzzle::LONGEST_STALL;
-use netsplit_scenario::{Session, open};
+use netsplit_analysis::flaws::{Flaw, is_stall};
+use netsplit_analysis::why::{Failure, tell_failure};
+use netsplit_run::lesson::Bilingual;
+use netsplit_run::puzzle::{Effect, LONGEST_STALL, Puzzle, Question};
+use netsplit_run::{Session, open};
+use netsplit_search::hunt::change::{ChangeSearch, Finding};
+use netsplit_search::why_change_is_unknown;
 use netsplit_sim::Localise;
-use netsplit_study::flaws::Flaw;
-use netsplit_study::internal::is_stall;
-use netsplit_study::internal::tell_failure;
-use netsplit_study::lesson::Bilingual;
-use netsplit_study::lesson::internal::puzzle::{self, Effect, Puzzle, PuzzleVerdict, Question};
-use netsplit_study::why::Failure;
+use netsplit_teaching::lesson::puzzle;
+use netsplit_teaching::lesson::puzzle::PuzzleVerdict;
 use std::io::Write;
 
 /// Prints the change and the answer.

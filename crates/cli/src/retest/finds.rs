@@ -4,7 +4,7 @@ use crate::args::RetestArgs;
 use crate::input::{self, InputError, is_run_file};
 use crate::output_file::is_same_file;
 use crate::published::is_hidden;
-use netsplit_scenario::Scenario;
+use netsplit_run::Scenario;
 use std::path::Path;
 use walkdir::{DirEntry, WalkDir};
 

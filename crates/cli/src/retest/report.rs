@@ -3,8 +3,8 @@
 use super::finds::Find;
 use crate::input::InputError;
 use crate::{CommandError, ExitStatus, remark};
-use netsplit_explore::internal::NotGreen;
-use netsplit_explore::internal::retest::{Answer, ChangedCheck, IdleCode, Retest};
+use netsplit_search::hunt::NotGreen;
+use netsplit_search::retest::{Answer, ChangedCheck, IdleCode, Retest};
 use netsplit_text::{Localise, line};
 use serde_json::{Value, json};
 use std::io::{self, Write};

@@ -4,7 +4,7 @@ use super::finds::Find;
 use super::report::Outcome;
 use crate::input::{InputError, is_run_file};
 use crate::{CommandError, find_file, output_file, remark};
-use netsplit_scenario::Scenario;
+use netsplit_run::Scenario;
 use std::path::{Path, PathBuf};
 
 /// Where failing runs are saved.

@@ -4,10 +4,9 @@ use crate::args::NamedRun;
 use crate::input::{self, InputError, LOG_ENDING};
 use crate::programs::{self, ProgramError};
 use crate::{CommandError, play};
-use netsplit_scenario::internal::held;
-use netsplit_scenario::program::{self, SAVED_ENDING};
-use netsplit_scenario::{Link, link};
-use netsplit_study::internal::{Address, AddressError};
+use netsplit_run::program::{self, SAVED_ENDING, held};
+use netsplit_run::{Link, link};
+use netsplit_teaching::address::{Address, AddressError};
 use std::path::Path;
 
 /// The browser is sent to this path, and from there to the run: a link can be longer than a command line.

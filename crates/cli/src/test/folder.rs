@@ -3,9 +3,8 @@
 use super::outcome::Outcome;
 use crate::CommandError;
 use crate::output_file::failed;
-use netsplit_exchange::internal::records_as_json_lines;
-use netsplit_scenario::program::maelstrom::Test;
-use netsplit_scenario::program::maelstrom::internal::workload_name;
+use netsplit_exchange::records_as_json_lines;
+use netsplit_run::program::maelstrom::{Test, workload_name};
 use std::fs::{self, File};
 use std::io::Write;
 use std::path::PathBuf;

@@ -3,10 +3,10 @@
 use crate::args::TestArgs;
 use crate::input_files;
 use crate::io_error::describe;
-use netsplit_scenario::internal::held::LONGEST_SOURCE;
-use netsplit_scenario::program::internal::javascript::is_bundle;
-use netsplit_scenario::program::internal::{Missing, advice_to_give};
-use netsplit_scenario::{Scenario, Tree};
+use netsplit_program::javascript::is_bundle;
+use netsplit_program::{Missing, advice_to_give};
+use netsplit_run::program::held::LONGEST_SOURCE;
+use netsplit_run::{Scenario, Tree};
 use netsplit_text::{Bilingual, told};
 use std::collections::BTreeMap;
 use std::io::Read;

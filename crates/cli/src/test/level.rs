@@ -5,9 +5,9 @@ use super::real::{self, Setup};
 use crate::CommandError;
 use crate::input::{InputError, LOG_ENDING};
 use crate::io_error::describe;
-use netsplit_explore::internal::too_hard;
-use netsplit_scenario::internal::lab::{Cost, LabFile};
-use netsplit_scenario::program::maelstrom::internal::is_too_hard;
+use netsplit_run::lab::{Cost, LabFile};
+use netsplit_run::program::maelstrom::is_too_hard;
+use netsplit_search::grade::too_hard;
 use std::path::PathBuf;
 
 /// Why a test has not passed.

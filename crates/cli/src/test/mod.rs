@@ -17,7 +17,7 @@ use crate::args::TestArgs;
 use crate::input::InputError;
 use crate::{CommandError, ExitStatus, programs, remark};
 use folder::Folder;
-use netsplit_scenario::program::Options;
+use netsplit_run::program::Options;
 use outcome::Outcome;
 use std::io::{Read, Write};
 use std::path::Path;

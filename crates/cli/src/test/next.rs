@@ -3,8 +3,8 @@
 use super::outcome::Outcome;
 use crate::args::TestArgs;
 use crate::shell;
-use netsplit_scenario::program::internal::javascript::is_javascript;
-use netsplit_scenario::program::maelstrom::Workload;
+use netsplit_program::javascript::is_javascript;
+use netsplit_run::program::maelstrom::Workload;
 use std::path::Path;
 
 /// Pairs of a purpose and a command. A failure is explained, and only a pass is searched further.

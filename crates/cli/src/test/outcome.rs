@@ -2,7 +2,8 @@
 
 use super::stderr::StandardErrors;
 use crate::terminal;
-use netsplit_scenario::program::maelstrom::{self, Finding, Op, Quantiles, Record, Report, Statistics, Test};
+use netsplit_run::program::maelstrom;
+use netsplit_run::program::maelstrom::{Finding, Op, Quantiles, Record, Report, Statistics, Test};
 use netsplit_sim::Span;
 use netsplit_text::line;
 use serde_json::{Value, json};

@@ -1,6 +1,6 @@
 //! Keeps what the nodes log, in case the test fails.
 
-use netsplit_scenario::program::maelstrom::Test;
+use netsplit_run::program::maelstrom::Test;
 use std::collections::VecDeque;
 
 /// So many bytes of standard error are kept, of all nodes together.

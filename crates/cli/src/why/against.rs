@@ -3,8 +3,8 @@
 use super::story::{print_indented, print_text};
 use crate::input::{self, Input, InputError};
 use crate::terminal::Style;
-use netsplit_scenario::{Scenario, script};
-use netsplit_study::internal::ToldRun;
+use netsplit_analysis::why::ToldRun;
+use netsplit_run::{Scenario, script};
 use netsplit_text::Localise;
 use std::collections::BTreeSet;
 use std::io::Write;

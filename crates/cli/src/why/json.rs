@@ -1,9 +1,10 @@
 //! The story as `netsplit why --json` prints it. docs/why.md describes the fields.
 
-use netsplit_scenario::Session;
+use netsplit_analysis::why::{
+    Arrow, Change, Conflict, Explanation, OriginalRun, StoryStep, ToldRun, recorded_fault, story_of,
+};
+use netsplit_run::Session;
 use netsplit_sim::{Bilingual, NodeId};
-use netsplit_study::internal::{Arrow, Change, Conflict, OriginalRun, StoryStep, ToldRun, recorded_fault, story_of};
-use netsplit_study::why::Explanation;
 use serde_json::{Map, Value, json};
 use std::collections::BTreeSet;
 

@@ -11,13 +11,13 @@ use crate::input::{self, Input, InputError};
 use crate::play::to_the_end;
 use crate::terminal::Style;
 use crate::{CommandError, ExitStatus, mended};
-use netsplit_exchange::internal::Sequence;
-use netsplit_scenario::{Scenario, Session};
-use netsplit_sim::{EventId, InterventionKind, NodeId, Time};
-use netsplit_study::internal::{ToldRun, all_needed, explain_against, story_of, tell_failure, unknown_verdict};
-use netsplit_study::why::{
-    Answer, Asked, Chain, DEADLOCK, Explanation, Failure, Needs, StateField, Step, WriteSearch, steps,
+use netsplit_analysis::why::{
+    Answer, Asked, Chain, DEADLOCK, Explanation, Failure, Needs, StateField, Step, ToldRun, WriteSearch, all_needed,
+    explain_against, steps, story_of, tell_failure, unknown_verdict,
 };
+use netsplit_exchange::Sequence;
+use netsplit_run::{Scenario, Session};
+use netsplit_sim::{EventId, InterventionKind, NodeId, Time};
 use netsplit_text::line;
 use netsplit_text::words::Misspelt;
 use std::io::Write;

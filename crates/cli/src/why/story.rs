@@ -2,10 +2,10 @@
 
 use crate::input::Input;
 use crate::terminal::{Style, wrapped};
-use netsplit_exchange::internal::Sequence;
-use netsplit_scenario::Session;
-use netsplit_scenario::internal::NO_MISTAKES;
-use netsplit_study::internal::{Story, StoryStep};
+use netsplit_analysis::why::{Story, StoryStep};
+use netsplit_exchange::Sequence;
+use netsplit_run::Session;
+use netsplit_script::script::NO_MISTAKES;
 use netsplit_text::line;
 use std::io::{Result, Write};
 

@@ -1,10 +1,9 @@
 //! The commands on sandboxes, and on runs that a person has played.
 
 use super::{code, last_line, out, refused, run};
-use netsplit_scenario::internal::by_hand::make_move;
-use netsplit_scenario::{Link, Scenario, Session, Tree, gallery, link, open};
-use netsplit_sim::internal::Control;
-use netsplit_sim::{Intervention, NodeId};
+use netsplit_run::by_hand::make_move;
+use netsplit_run::{Link, Scenario, Session, Tree, gallery, link, open};
+use netsplit_sim::{Control, Intervention, NodeId};
 use serde_json::Value;
 
 /// n2 takes over after the lease of n1 has ended, which is after the scenario's end.
@@ -53,7 +52,7 @@ fn a_sandbox_is_listed_played_and_suggested() {
 
 #[test]
 fn all_moves_of_a_link_are_played_and_the_broken_assumption_is_named() {
-    let scenario = netsplit_scenario::file::parse(LEASE).unwrap();
+    let scenario = netsplit_run::file::parse(LEASE).unwrap();
     let mut session = by_hand(scenario, &[Intervention::Fire(NodeId(1).into(), None)]);
     let hash = format!("hash {:016x}", session.hash());
     session.seek(2);

@@ -201,9 +201,9 @@ fn a_long_timeline_is_read_back_as_a_file_and_as_a_link() {
         let again = run(&["run", &file("written", &written), "--quiet"]);
         assert_eq!((code(&again), out(&again)), (0, expected.clone()), "{}", err(&again));
     }
-    let mut longer = netsplit_scenario::link::decode(&link).unwrap();
+    let mut longer = netsplit_run::link::decode(&link).unwrap();
     longer.interventions.extend(longer.scenario.timeline.last().cloned());
-    let shown = run(&["show", &file("longer", netsplit_scenario::link::encode(&longer).unwrap().as_bytes())]);
+    let shown = run(&["show", &file("longer", netsplit_run::link::encode(&longer).unwrap().as_bytes())]);
     assert!(code(&shown) == 0 && err(&shown).contains("cannot be read back"), "{}", err(&shown));
 }
 

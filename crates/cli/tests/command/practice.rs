@@ -1,9 +1,9 @@
 //! `netsplit practice`.
 
 use crate::{out, refused, run};
-use netsplit_study::internal::Address;
-use netsplit_study::internal::practice::KINDS;
-use netsplit_study::lesson::plain;
+use netsplit_teaching::address::Address;
+use netsplit_teaching::lesson::plain;
+use netsplit_teaching::practice::KINDS;
 use serde_json::Value;
 
 fn json(arguments: &[&str]) -> Value {

@@ -1,7 +1,7 @@
 //! What scripts say beside their invariants: what must be reached, the values of requests, and consistency models.
 
 use super::{code, err, file, last_line, out, run};
-use netsplit_check::workload::Promise;
+use netsplit_histories::workload::Promise;
 use serde_json::{Value, json};
 use std::process::Output;
 

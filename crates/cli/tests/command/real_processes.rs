@@ -219,7 +219,7 @@ fn a_program_that_cannot_start_is_refused_with_a_remedy() {
 
 #[test]
 fn no_file_or_link_starts_a_process() {
-    use netsplit_scenario::{link, program};
+    use netsplit_run::{link, program};
     let trace = file("was-started", b"");
     fs::remove_file(&trace).unwrap();
     let (name, source) = if cfg!(windows) {

@@ -1,7 +1,7 @@
 //! `netsplit serve` and `netsplit open`, on a mock site and with a mock browser.
 
 use crate::{command_in, file, netsplit, out, refused, run, switches};
-use netsplit_scenario::program::unpack;
+use netsplit_run::program::unpack;
 use std::fs;
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
@@ -189,11 +189,10 @@ fn open(top: &Path, arguments: &[&str]) -> (Server, String) {
 fn open_sends_the_browser_to_a_scenario_a_lesson_or_a_link() {
     let top = folders("open");
     let mine = file("open-mine.toml", b"protocol = \"ping\"\nuntil = \"50ms\"\n");
-    let lesson = concat!(env!("CARGO_MANIFEST_DIR"), "/../study/lessons/one-server.toml");
+    let lesson = concat!(env!("CARGO_MANIFEST_DIR"), "/../analysis/lessons/one-server.toml");
     let link_of = |file: &str| out(&run(&["link", file])).trim().to_owned();
-    let released = include_str!("../../../../tools/released/tests/release_98cb9a3/links.tsv")
-        .lines()
-        .find(|it| it.starts_with("raft/"));
+    let released =
+        include_str!("../../../../tests/stored/release_98cb9a3/links.tsv").lines().find(|it| it.starts_with("raft/"));
     let released = released.unwrap().rsplit('\t').next().unwrap();
     for (given, fragment) in [
         ("raft/calm", "raft/calm"),

@@ -172,7 +172,7 @@ fn a_lesson_is_a_link_that_the_command_opens_again() {
 
 #[test]
 fn a_link_with_notes_is_printed_as_text_and_stands_for_its_run() {
-    use netsplit_scenario::link::lesson::{encode, with_moves};
+    use netsplit_run::link::lesson::{encode, with_moves};
     let notes = "title = 'Mine'\n[[note]]\nevent = 5\ntext = \"Look \\u001b[2J here.\"\n";
     let plain = link("raft/leader-crash");
     let noted = with_moves(&encode(notes), &plain);

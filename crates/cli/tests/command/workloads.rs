@@ -1,7 +1,7 @@
 //! For each workload right nodes pass, also unusual ones. Wrong ones fail for the right reason, also lazy ones.
 
 use super::{code, err, file, netsplit, switches, temporary_files_in};
-use netsplit_scenario::program::maelstrom::Workload;
+use netsplit_run::program::maelstrom::Workload;
 use serde_json::Value;
 
 /// Tests the node with this switch on three simulated nodes, and returns the exit code and the result.

@@ -27,10 +27,6 @@ pub struct Regex {
     start: Beginning,
 }
 
-/// The first release's name for it.
-#[deprecated = "is called Regex"]
-pub type Pattern = Regex;
-
 /// Where alone a match can begin: what saves looking anywhere else.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Beginning {

@@ -5,8 +5,8 @@ use super::columns::Columns;
 use super::rows::{ARROW, ROW, Row};
 use super::shapes::{Point, Rect, cross, path, text};
 use super::text::Font;
+use netsplit_analysis::why::Arrow;
 use netsplit_plot::{Anchor, Shape};
-use netsplit_study::internal::Arrow;
 
 /// A lost message ends this share of a column before its receiver.
 const LOST_BEFORE: f64 = 0.25;

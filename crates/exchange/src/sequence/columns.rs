@@ -3,9 +3,9 @@
 use super::shapes::text;
 use super::text::Font;
 use super::{Sequence, SequenceDrawing};
+use netsplit_analysis::why::Arrow;
 use netsplit_plot::{Anchor, Shape};
 use netsplit_sim::NodeId;
-use netsplit_study::internal::Arrow;
 
 /// The room for the numbers of the steps up to 99, and for each further digit.
 const NUMBERS: f64 = 30.0;

@@ -3,8 +3,8 @@
 use super::text::Font;
 use super::{Sequence, columns};
 use crate::mermaid::escaped;
+use netsplit_analysis::why::Arrow;
 use netsplit_sim::NodeId;
-use netsplit_study::internal::Arrow;
 
 /// Mermaid makes a note as wide as its longest line.
 const NOTE_WIDTH: f64 = 280.0;

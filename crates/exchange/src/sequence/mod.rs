@@ -22,9 +22,9 @@ pub(crate) mod text;
 
 use columns::Columns;
 use folds::Fold;
+use netsplit_analysis::why::{Arrow, Conflict, Story, StoryStep};
 use netsplit_plot::Shape;
 use netsplit_sim::NodeId;
-use netsplit_study::internal::{Arrow, Conflict, Story, StoryStep};
 use netsplit_text::{Bilingual, told};
 
 /// A story, with the names and the language in which to draw it.

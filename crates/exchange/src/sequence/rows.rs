@@ -5,8 +5,8 @@ use super::columns::Columns;
 use super::folds::Fold;
 use super::shapes::{Rect, down, partition, path, text};
 use super::text::Font;
+use netsplit_analysis::why::StoryStep;
 use netsplit_plot::{Anchor, Shape};
-use netsplit_study::internal::StoryStep;
 
 /// The height of a line of text, and of a value.
 pub(super) const LINE: f64 = 16.0;

@@ -3,8 +3,7 @@
 use super::shapes::{Rect, text};
 use super::text::Font;
 use super::{Sequence, SequenceDrawing};
-use netsplit_plot::internal::element;
-use netsplit_plot::{Anchor, Shape};
+use netsplit_plot::{Anchor, Shape, element};
 use netsplit_text::{markup, told};
 
 const WIDTH: f64 = 1100.0;

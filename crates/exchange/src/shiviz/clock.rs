@@ -1,6 +1,6 @@
 //! Parses the vector clocks in logs: JSON objects, sometimes with escaped quotes.
 
-use netsplit_text::internal::SharedSort;
+use netsplit_text::SharedSort;
 use serde::Deserializer as _;
 use serde::de::{DeserializeSeed, MapAccess, Visitor};
 use std::borrow::Cow;

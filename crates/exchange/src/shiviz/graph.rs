@@ -7,8 +7,7 @@ use super::marks::{MOST_MARKS, Mark, Oddity};
 use super::{Event, Execution};
 use netsplit_sim::trace::Logged;
 use netsplit_sim::{EventId, NodeId, Shape, Tag, Time, Trace};
-use netsplit_text::internal::SharedSort;
-use netsplit_text::{Bilingual, Localise, told};
+use netsplit_text::{Bilingual, Localise, SharedSort, told};
 use std::ops::Range;
 
 /// The events of an execution in the order of the log, with their clocks.

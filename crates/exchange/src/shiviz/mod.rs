@@ -34,7 +34,6 @@ pub const CLOCK_FIRST: &str = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
 
 /// A log as it was read.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Log {
     /// Its executions.
     pub executions: Vec<Execution>,
@@ -89,11 +88,7 @@ impl Execution {
 /// Hosts that one execution may have.
 pub const MOST_HOSTS: usize = 10_000;
 /// Events that one execution may have.
-pub const MOST_EVENTS: usize = netsplit_scenario::LONGEST_RUN as usize;
-
-/// The first release's name for the error.
-#[deprecated = "is called LogError"]
-pub type Flaw = LogError;
+pub const MOST_EVENTS: usize = netsplit_run::LONGEST_RUN as usize;
 
 /// Why a log cannot be read.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]

@@ -6,7 +6,6 @@ use std::ops::Range;
 
 /// Something that was left out or guessed.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Remark {
     /// Lines that belong to no event.
     LeftOut {

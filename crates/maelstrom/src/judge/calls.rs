@@ -1,4 +1,4 @@
-//! Translates records into the history that `netsplit-check` takes.
+//! Translates records into the history that `netsplit-histories` takes.
 
 use crate::choices::Workload;
 use crate::op::Op;
@@ -7,8 +7,8 @@ use crate::record::Record;
 use crate::settings::Test;
 use crate::sightings::sightings;
 use crate::{json, request};
-use netsplit_check::formats::{Call, Position, Value};
-use netsplit_check::workload::History;
+use netsplit_histories::formats::{Call, Position, Value};
+use netsplit_histories::workload::History;
 use std::collections::BTreeMap;
 
 /// The history of the workload's operations, and for each of its calls the index of the record.

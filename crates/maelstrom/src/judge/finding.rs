@@ -4,7 +4,6 @@ use netsplit_text::Bilingual;
 
 /// The verdict on one property of a test.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Finding {
     /// The property's name, such as `linearizable` or `available`.
     pub property: &'static str,
@@ -80,7 +79,6 @@ pub fn missing(report: &Report) -> Option<Missing> {
 
 /// The verdicts on a history.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Report {
     /// One for each of the test's [properties](crate::Test::properties), in their order.
     pub findings: Vec<Finding>,

@@ -16,7 +16,7 @@ use crate::outcome::Outcome;
 use crate::record::Record;
 use crate::settings::{TOTAL, Test};
 use keys::Keys;
-use netsplit_check::verdict::Budget;
+use netsplit_histories::verdict::Budget;
 use netsplit_text::told;
 
 const SET_UP: &str = "set-up";

@@ -1,4 +1,4 @@
-//! Judges what the workload promises. `netsplit-check` does that for all workloads but `echo`.
+//! Judges what the workload promises. `netsplit-histories` does that for all workloads but `echo`.
 
 use super::finding::{Finding, Missing};
 use super::{calls, early_reads, logs, strict};
@@ -7,9 +7,9 @@ use crate::json;
 use crate::op::{self, Op};
 use crate::record::Record;
 use crate::settings::Test;
-use netsplit_check::object::{Object, Standard};
-use netsplit_check::verdict::{Budget, Contradiction, Refutation, Unknown, Verdict};
-use netsplit_check::workload::{self as check, Options, Promise};
+use netsplit_histories::object::{Object, Standard};
+use netsplit_histories::verdict::{Budget, Contradiction, Refutation, Unknown, Verdict};
+use netsplit_histories::workload::{self as check, Options, Promise};
 use netsplit_text::{Bilingual, Localise, told};
 
 const ECHOED: &str = "echoed";
@@ -71,7 +71,7 @@ pub fn judge(test: &Test, records: &[Record], budget: Budget) -> (Finding, Vec<B
         Ok(check::Finding::Verdict(Verdict::Unknown(why), _)) => Finding::too_hard(property, why.localise()),
         Ok(check::Finding::NothingJudged(why)) => Finding::lacking(property, Missing::Successes, why),
         // Only a file can plan an operation of another workload.
-        Ok(_) | Err(_) => {
+        Err(_) => {
             let name = test.workload.name();
             Finding::unknown(property, told!("not all operations are those of {name}", "并非所有操作都属于 {name}"))
         }

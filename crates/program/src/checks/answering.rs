@@ -10,8 +10,7 @@ use crate::own_request::RequestForm;
 use crate::protocol::Program;
 use crate::request::{Request, forms, operation};
 use netsplit_common::shared::answers::EVERY_REQUEST;
-use netsplit_maelstrom::internal::{as_received, finding, usual_timeout};
-use netsplit_maelstrom::{Address, Finding, Test};
+use netsplit_maelstrom::{Address, Finding, Test, as_received, finding, usual_timeout};
 use netsplit_sim::trace::What;
 use netsplit_sim::{
     Bilingual, Condition, Evidence, Localise, NodeId, OpId, Operation, Ratio, Scene, Span, Time, Trace, Violation,

@@ -1,4 +1,4 @@
-//! What is left of a node after a kill in the middle of a handler, or a power cut (`netsplit_sim::internal::CrashMode`).
+//! What is left of a node after a kill in the middle of a handler, or a power cut (`netsplit_sim::CrashMode`).
 
 mod loss;
 mod power_cut;
@@ -10,8 +10,7 @@ use crate::execution::effects::{Progress, empties, path_of};
 use crate::execution::files::Files;
 use crate::execution::reaction::Reaction;
 use crate::letter::Envelope;
-use netsplit_sim::internal::CrashMode;
-use netsplit_sim::{NodeId, Protocol, World};
+use netsplit_sim::{CrashMode, NodeId, Protocol, World};
 use serde::Serialize;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;

@@ -8,8 +8,7 @@
 //! after the first `effects`. It cannot undo a message that has left the node, and messages leave as soon as time
 //! passes or another event happens.
 
-use netsplit_wasi_types::DiskChange;
-use netsplit_wasi_types::internal::Call;
+use netsplit_wasi_types::{Call, DiskChange};
 use serde::{Deserialize, Serialize};
 
 /// How many of a step's messages, changes and syncs have happened.

@@ -4,8 +4,7 @@
 use super::digest::Digest;
 use super::javascript::{self, Entry};
 use crate::launch::Launch;
-use netsplit_wasi_types::internal::Journal;
-use netsplit_wasi_types::{Boot, Input, Limits, Output, Reason, Refusal};
+use netsplit_wasi_types::{Boot, Input, Journal, Limits, Output, Reason, Refusal};
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
@@ -26,7 +25,6 @@ pub trait Loaded: Send + Sync {
 
     /// An instance that repeats the inputs of one whose stack has overflowed. Nothing if all instances have the same
     /// stack. For Netsplit's own crates.
-    #[doc(hidden)]
     fn start_with_full_stack(&self, _: Boot) -> Option<Box<dyn Instance>> {
         None
     }
@@ -38,13 +36,11 @@ pub trait Instance {
     fn step(&mut self, input: &Input) -> Output;
 
     /// The fuel that the latest step has used, or 0 if the program has stopped. For Netsplit's own crates.
-    #[doc(hidden)]
     fn instructions(&self) -> u64 {
         0
     }
 
     /// The calls of the latest step. Without them, no kill interrupts it. For Netsplit's own crates.
-    #[doc(hidden)]
     fn journal(&self) -> Journal {
         Journal::default()
     }

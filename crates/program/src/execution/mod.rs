@@ -11,7 +11,7 @@ pub(crate) mod digest;
 pub(crate) mod effects;
 pub(crate) mod files;
 pub(crate) mod interpreter;
-pub(crate) mod javascript;
+pub mod javascript;
 mod key;
 pub(crate) mod memo;
 pub(crate) mod reaction;
@@ -28,8 +28,7 @@ use key::Key;
 
 use netsplit_maelstrom::Message;
 use netsplit_sim::{Span, Time};
-use netsplit_wasi_types::internal::Journal;
-use netsplit_wasi_types::{Boot, Input, Limits, Output, Reason, Stop, Trap};
+use netsplit_wasi_types::{Boot, Input, Journal, Limits, Output, Reason, Stop, Trap};
 use reaction::Reaction;
 use std::cell::RefCell;
 use std::collections::VecDeque;

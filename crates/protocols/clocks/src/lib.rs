@@ -13,8 +13,4 @@ pub mod reliable_link;
 mod textbook;
 pub mod vector_clock;
 
-/// For Netsplit's own crates. It may change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::textbook::{DRAWING_SETTINGS, DiagramKind, Notation, TEXTBOOK};
-}
+pub use textbook::{DRAWING_SETTINGS, DiagramKind, Notation, TEXTBOOK};

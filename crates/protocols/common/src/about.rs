@@ -6,7 +6,6 @@ pub use crate::scenario;
 pub use netsplit_text::{Words, words};
 
 /// Does nothing: every text holds its own Chinese. Programs of release e8a9767 may call it.
-#[doc(hidden)]
 pub fn bring_chinese(_lines: &'static str) {}
 
 /// The description of a protocol.

@@ -30,7 +30,6 @@ use std::rc::Rc;
 type MoreRequests = Box<dyn Fn(usize, Range<usize>) -> Vec<Intervention<Value>>>;
 
 /// Sees the events of a recording of any protocol as they are recorded.
-#[doc(hidden)]
 pub trait AnyObserver {
     /// A message was sent.
     fn sent(&mut self, body: &dyn ErasedSerialize);
@@ -88,11 +87,9 @@ pub trait AnyRecording {
         self.world().picture()
     }
     /// Replays a range of recorded events, and adds them to a picture of phases.
-    #[doc(hidden)]
-    fn add_phases(&self, _events: Range<u32>, _phases: &mut crate::picture::internal::Phases) {}
+    fn add_phases(&self, _events: Range<u32>, _phases: &mut crate::picture::Phases) {}
     /// What the handler of a recorded event has said of its decisions. It takes a replay; the cursor stays.
-    #[doc(hidden)]
-    fn said(&self, _event: EventId, _with_figure: bool) -> netsplit_sim::internal::Said {
+    fn said(&self, _event: EventId, _with_figure: bool) -> netsplit_sim::Said {
         Default::default()
     }
     /// The range from the latest checkpoint before `events` up to `events`. Replaying it needs no other events.
@@ -112,15 +109,12 @@ pub trait AnyRecording {
     /// Puts the nodes at sites. Call it only before playing.
     fn set_sites(&mut self, _sites: &netsplit_sim::Sites) {}
     /// Lets the closed loops go on beyond their first requests. Call it only before playing.
-    #[doc(hidden)]
     fn continue_loops(&mut self, _more: MoreRequests) {}
     /// Turns off the sampling of metrics. Only the final values remain available.
     fn without_curves(&mut self);
     /// Takes no more checkpoints, so every step back replays the run from its start.
-    #[doc(hidden)]
     fn without_checkpoints(&mut self) {}
     /// Shows each newly recorded event to an observer, until an intervention or an undo.
-    #[doc(hidden)]
     fn observe(&mut self, _observer: Rc<RefCell<dyn AnyObserver>>) {}
     /// Plays up to a time, at most `budget` events.
     fn advance(&mut self, until: Time, budget: u32) -> Played;
@@ -136,13 +130,11 @@ pub trait AnyRecording {
     /// Intervenes at the cursor. Returns the event and its moment.
     fn intervene(&mut self, what: Intervention<Value>) -> Result<(EventId, Moment), Error>;
     /// Reads an intervention, and does not carry it out.
-    #[doc(hidden)]
     fn validate(&self, _what: Intervention<Value>) -> Result<(), Error> {
         Ok(())
     }
     /// Whether anything of a part of the scenario's plan is still to come after the cursor.
-    #[doc(hidden)]
-    fn has_ahead(&self, _part: netsplit_sim::internal::PlanPart) -> bool {
+    fn has_ahead(&self, _part: netsplit_sim::PlanPart) -> bool {
         false
     }
     /// The number of the user's interventions.
@@ -206,7 +198,6 @@ pub trait AnyWorld {
     /// How many writes of a node are not durable yet.
     fn unsynced(&self, node: NodeId) -> usize;
     /// What waits for a write to be durable, at all nodes: the operation of each answer, and `None` for each message.
-    #[doc(hidden)]
     fn unreleased(&self) -> Vec<Option<OpId>> {
         Vec::new()
     }

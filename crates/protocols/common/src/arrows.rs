@@ -5,7 +5,6 @@ use netsplit_sim::card::{Item, Row};
 
 /// What [`Entry::arrows`](crate::Entry::arrows) gives.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Arrows {
     /// What an arrow means: `next hop to n4`. The arrows have the colour of its first value.
     pub caption: Vec<Item>,
@@ -17,7 +16,6 @@ pub struct Arrows {
 
 /// An arrow from one node to another.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Arrow {
     /// Where it starts.
     pub from: NodeId,

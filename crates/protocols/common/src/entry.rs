@@ -3,8 +3,8 @@
 use crate::about::{About, Bugs, Words, words};
 use crate::arrows::Arrows;
 use crate::impossible::Impossible;
-use crate::internal::start::Setup;
 use crate::picture::{LatestRequest, Picture};
+use crate::start::Setup;
 use netsplit_consistency::Level;
 use netsplit_sim::card::{Content, Quorum};
 use netsplit_sim::{Monitor, Node, NodeId, Protocol, World};
@@ -52,7 +52,6 @@ pub trait Entry: Protocol {
     fn processes(config: &Self::Config, bugs: Bugs, cast: &Cast) -> Result<Vec<Rc<dyn Node<Self>>>, Impossible>;
 
     /// Its table of the start, and the settings that questions vary.
-    #[doc(hidden)]
     const SETUP: Option<Setup<Self>> = None;
 
     /// The strongest consistency model that clients may count on with these settings; nothing if it is no store.
@@ -101,7 +100,6 @@ pub trait Entry: Protocol {
     }
 
     /// The picture of a recorded run. `delivered` gives the message that an event delivered, at the cost of a replay.
-    #[doc(hidden)]
     fn recorded_picture(
         world: &World<Self>,
         latest: Option<&LatestRequest<Self>>,
@@ -111,8 +109,7 @@ pub trait Entry: Protocol {
     }
 
     /// Fills the columns of its picture, if that is one of phases.
-    #[doc(hidden)]
-    const PHASES: Option<crate::picture::internal::AddEvent<Self>> = None;
+    const PHASES: Option<crate::picture::phases::AddEvent<Self>> = None;
 
     /// The hash ring that assigns keys to nodes, if it has one. It is the picture of a protocol that has no other.
     fn ring(_world: &World<Self>) -> Option<HashRing> {
@@ -141,7 +138,6 @@ pub trait Listed {
     /// The default settings that differ from the protocol's, as JSON.
     const USUAL: &'static str = "{}";
     /// As [`Entry::SETUP`].
-    #[doc(hidden)]
     const SETUP: Option<Setup<Self::Of>> = None;
 
     /// As [`Entry::about`].

@@ -11,9 +11,11 @@ mod entry;
 pub mod impossible;
 mod labels;
 mod macros;
-mod narration;
+pub mod narration;
 pub mod picture;
 pub mod shared;
+pub mod start;
+pub mod transactions;
 
 pub use about::{
     About, Bug, Bugs, Field, FieldKind, Invariant, Liars, Line, Measure, OpForm, Part, Role, Words, words,
@@ -22,11 +24,4 @@ pub use arrows::{Arrow, Arrows};
 pub use entry::{Cast, Entry, HashRing, Listed, MakeSeat};
 pub use impossible::Impossible;
 pub use labels::LABELS;
-
-/// For Netsplit's own crates. It may change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub mod start;
-    pub mod transactions;
-    pub use crate::narration::{Narration, Narrator, causes, told_line};
-}
+pub use narration::{Narration, Narrator, told_line};

@@ -7,9 +7,8 @@ pub mod causes;
 
 use crate::about::About;
 use crate::picture::with_names;
-use netsplit_sim::internal::{Remark, Said};
 use netsplit_sim::trace::{Trace, What};
-use netsplit_sim::{Bilingual, EventId, NodeId, Span, told};
+use netsplit_sim::{Bilingual, EventId, NodeId, Remark, Said, Span, told};
 
 /// An event in words. Neither part ends with a full stop.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -1,8 +1,8 @@
 //! What the pictures of two-phase and three-phase commit share.
 
-use netsplit_common::internal::transactions::GIVEN;
 use netsplit_common::shared::commit::log::{self, Record};
 use netsplit_common::shared::commit::{Doubt, Holdings, Op, Outcome, Ret, Text, Txn};
+use netsplit_common::transactions::GIVEN;
 use netsplit_sim::card::{Card, Content, Item, Row, Value, Words, words};
 use netsplit_sim::{Time, told};
 

@@ -1,8 +1,7 @@
 //! The phases of two-phase and three-phase commit. A transaction is one round. If a participant has to ask for the decision,
 //! a second round shows the termination protocol.
 
-use netsplit_common::picture::Picture;
-use netsplit_common::picture::internal::{Column, Phases, Round, RoundKey, first_value};
+use netsplit_common::picture::{Column, Phases, Picture, Round, RoundKey, first_value};
 use netsplit_common::shared::commit::log::Record;
 use netsplit_common::shared::commit::{Outcome, Text, Txn};
 use netsplit_sim::card::{Item, Row, Value, Words, words};

@@ -2,7 +2,7 @@
 
 use crate::Lab;
 use netsplit_common::Entry;
-use netsplit_common::internal::{Narrator, told_line};
+use netsplit_common::narration::{Narrator, told_line};
 use netsplit_sim::trace::What;
 use std::collections::BTreeSet;
 

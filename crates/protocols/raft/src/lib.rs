@@ -6,18 +6,14 @@
 pub mod raft;
 pub mod raft_kv;
 
-/// For the tests of the invariants, which damage a server as no bug switch does.
-#[doc(hidden)]
-pub mod internal {
-    use crate::raft::{Disk, Server, StateMachine};
+use crate::raft::{Disk, Server, StateMachine};
 
-    /// The server's disk.
-    pub fn disk_mut(server: &mut Server) -> &mut Disk {
-        &mut server.disk
-    }
+/// The server's disk.
+pub fn disk_mut(server: &mut Server) -> &mut Disk {
+    &mut server.disk
+}
 
-    /// The server's state machine.
-    pub fn state_machine_mut(server: &mut Server) -> &mut StateMachine {
-        &mut server.state_machine
-    }
+/// The server's state machine.
+pub fn state_machine_mut(server: &mut Server) -> &mut StateMachine {
+    &mut server.state_machine
 }

@@ -6,9 +6,3 @@
 pub mod device_coordinator;
 mod refusals;
 pub mod region_kv;
-
-/// For the tests of this family.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::region_kv::state::Outcome as RegionOutcome;
-}

@@ -1,10 +1,10 @@
 //! The conditions and requests that a user adds to a program's test.
 
-use crate::internal::Capabilities;
+use crate::capabilities::Capabilities;
 use crate::model::Scenario;
 use crate::tree::Tree;
 use netsplit_maelstrom::Test;
-use netsplit_program::internal::RequestForm;
+use netsplit_program::RequestForm;
 use netsplit_sim::{Dice, Intervention, Moment, NodeId, Planned, Seed, Span, Time};
 
 const INVARIANTS: &str = "invariants";

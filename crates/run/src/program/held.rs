@@ -4,7 +4,7 @@ use super::{PROGRAM, named, with_program};
 use crate::check::LARGEST_SETTING;
 use crate::model::Scenario;
 use crate::tree::Tree;
-use netsplit_program::internal::javascript::{bundle, files};
+use netsplit_program::javascript::{bundle, files};
 use netsplit_program::{Digest, add_program, program_bytes, refused};
 use netsplit_sim::{Bilingual, told};
 use std::collections::BTreeMap;

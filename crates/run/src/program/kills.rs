@@ -6,10 +6,12 @@ use crate::program_test::test_of;
 use crate::session::{Recorded, Session};
 use crate::tree::Tree;
 use netsplit_maelstrom::Op;
-use netsplit_program::internal::loss_in;
-use netsplit_sim::internal::{CrashMode, Decoded, LOCAL_LATENCY};
+use netsplit_program::loss_in;
+use netsplit_sim::network::LOCAL_LATENCY;
 use netsplit_sim::trace::FaultRow;
-use netsplit_sim::{Bilingual, Dice, Intervention, Moment, NodeId, Seed, Span, Target, Time, in_order};
+use netsplit_sim::{
+    Bilingual, CrashMode, Decoded, Dice, Intervention, Moment, NodeId, Seed, Span, Target, Time, in_order,
+};
 
 /// The setting that asks for power cuts.
 pub(super) const POWER_CUTS: &str = "power-cuts";

@@ -2,7 +2,7 @@
 //! results, and saves them with their program.
 
 pub(crate) mod additions;
-pub(crate) mod held;
+pub mod held;
 pub(crate) mod kills;
 pub(crate) mod must_answer;
 pub(crate) mod nemesis;
@@ -11,10 +11,12 @@ mod requests;
 mod saved;
 
 pub use crate::program_test::test_of;
+pub use additions::Additions;
+pub use kills::{Kills, has_power_cuts, unusual_crash, with_crash_modes};
+pub use must_answer::with_must_answer;
 pub use nemesis::Nemesis;
+pub use nemesis::read_nemesis;
 pub use netsplit_maelstrom as maelstrom;
-#[doc(hidden)]
-pub use netsplit_program::internal;
 pub use netsplit_program::{
     ABOUT, CLIENT, Config, Digest, Instance, Interpreter, KEEPS_RUNNING, Loaded, MISSING, NODE, NotADigest, Outputs,
     PRINTED, PROGRAM, PROTOCOL, Stopped, Summary, add_program, collect_fresh, executions, forget, history, install,
@@ -22,6 +24,7 @@ pub use netsplit_program::{
 };
 pub use netsplit_wasi_types as wasi;
 pub(crate) use options::PACE;
+pub use options::with_checks;
 pub use options::{LatencyDist, Options, faults, scenario, with_clients_beside_nodes};
 pub(crate) use requests::scheduled;
 pub use requests::{usual_faults, with_listed_requests, with_requests, with_time_limit};
@@ -37,7 +40,6 @@ const DIGEST: &str = "digest";
 
 /// The program that a scenario names.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Named {
     /// The name of its file, relative to the scenario's.
     pub name: String,

@@ -6,9 +6,8 @@ use super::additions::Additions;
 use crate::model::Scenario;
 use crate::program_test::{MUST_ANSWER, end, must_answer_of, test_of};
 use crate::tree::Tree;
-use netsplit_maelstrom::internal::Repeater;
-use netsplit_program::internal::{MustAnswer, operation};
-use netsplit_program::request;
+use netsplit_maelstrom::Repeater;
+use netsplit_program::{MustAnswer, operation, request};
 use netsplit_sim::{Dice, Intervention, Moment, NodeId, Planned, Seed};
 
 /// The same test with this setting or without it, and with the end that it needs.

@@ -3,12 +3,12 @@
 use crate::check::MOST_PLANNED;
 use crate::faults::{self, FaultKind};
 use crate::tree::Tree;
+use netsplit_conditions::timeline_key;
 use netsplit_maelstrom::Test;
-use netsplit_query::internal::timeline_key;
-use netsplit_query::words::{Misspelt, quoted};
 use netsplit_sim::{
     Bilingual, Dice, Intervention, Localise, Moment, NodeId, Planned, Seed, Span, Target, Time, in_order, told,
 };
+use netsplit_text::words::{Misspelt, quoted};
 
 /// What sets the nemesis's draws apart from others of a seed.
 const NEMESIS: u64 = 0x4e3e_5150_0000_0000;

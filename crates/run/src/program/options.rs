@@ -9,10 +9,8 @@ use crate::model::{Prose, Scenario};
 use crate::program_test::{end, test_of};
 use crate::tolerance::Tolerance;
 use crate::tree::Tree;
-use netsplit_maelstrom::internal::workload_name;
-use netsplit_maelstrom::{Op, ServiceKind, Test, Workload};
-use netsplit_program::internal::Checks;
-use netsplit_program::{CLIENT, Config, Digest, NODE, PROGRAM, program_bytes};
+use netsplit_maelstrom::{Op, ServiceKind, Test, Workload, workload_name};
+use netsplit_program::{CLIENT, Checks, Config, Digest, NODE, PROGRAM, program_bytes};
 use netsplit_sim::{Bilingual, Intervention, Latency, Link, Localise, NodeId, Planned, Span, Target, told};
 use serde_json::Value;
 
@@ -21,7 +19,6 @@ pub(crate) const PACE: Span = Span::millis(300);
 
 /// The options of a test.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Options {
     /// The workload and its settings. Its latency is the network's mean.
     pub test: Test,

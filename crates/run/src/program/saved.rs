@@ -12,7 +12,6 @@ const VERSION: &[u8] = b"1";
 
 /// The content of a saved file.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Saved {
     /// The run, as [`encode`](crate::link::encode) writes it.
     pub link: String,

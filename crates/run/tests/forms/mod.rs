@@ -1,7 +1,7 @@
 //! Arbitrary scenarios and links, for property tests: everything that the formats can say, whether or not it makes a
 //! good story.
 
-use netsplit_check::verdict::Level;
+use netsplit_histories::verdict::Level;
 use netsplit_run::branches::Branches;
 use netsplit_run::{Cursor, Expectation, Link as FullLink, Prose, Scenario, Selection, Tree, View, Workload};
 use netsplit_sim::{

@@ -14,7 +14,7 @@ use crate::design::{Design, balanced};
 use crate::program::Expr;
 use crate::token::{Kind, tokens};
 use netsplit_sim::{Bilingual, Localise, told};
-use netsplit_text::internal::SharedSort;
+use netsplit_text::SharedSort;
 use std::collections::BTreeSet;
 use std::ops::Range;
 

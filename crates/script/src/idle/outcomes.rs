@@ -3,7 +3,7 @@
 
 use crate::design::Design;
 use crate::timed::expressions;
-use netsplit_text::internal::SharedSort;
+use netsplit_text::SharedSort;
 use std::ops::Range;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU8, Ordering};

@@ -11,7 +11,7 @@ use crate::program::{Block, Built, Deed, Expr, Handler, Operator, Program, Step,
 use crate::read::is_constant;
 use crate::timed::expressions;
 use crate::value::Value;
-use netsplit_text::internal::SharedSort;
+use netsplit_text::SharedSort;
 use std::ops::Range;
 
 /// A condition or a collection that has kept an invariant from checking something.

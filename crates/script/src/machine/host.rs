@@ -39,7 +39,6 @@ pub trait Host {
     /// The condition that is written here has an outcome.
     fn condition(&mut self, _span: &Range<u32>, _is_true: bool) {}
     /// A loop begins, whose collection or end is written here.
-    #[doc(hidden)]
     fn iterates(&mut self, _span: &Range<u32>, _has_items: bool) {}
     /// Whether a bug is switched on, by its number.
     fn has_bug(&self, _bug: u16) -> bool {
@@ -59,7 +58,6 @@ pub trait Host {
     ///
     /// # Errors
     /// The values do not fit the mark.
-    #[doc(hidden)]
     fn draw(&mut self, _mark: usize, _values: &[Value]) -> Result<(), Wrong> {
         Ok(())
     }
@@ -75,7 +73,6 @@ pub trait Host {
     ///
     /// # Errors
     /// It is not possible here.
-    #[doc(hidden)]
     fn abandon(&mut self, _request: OpId) -> Result<(), Wrong> {
         Err(Wrong(told!("only nodes can end a request", "只有节点才能结束请求")))
     }

@@ -7,7 +7,7 @@ use crate::program::Expr;
 use crate::value::Value;
 use netsplit_sim::digest::digest;
 use netsplit_sim::told;
-use netsplit_text::internal::SharedSort;
+use netsplit_text::SharedSort;
 
 /// `hash` gives a number below this one.
 const HASHES: u64 = 65_536;

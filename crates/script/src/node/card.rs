@@ -5,10 +5,9 @@
 use super::{Answer, Deployment, Disk, Letter, Request, ScriptNode};
 use crate::design::NodeKind;
 use crate::value::Value;
-use netsplit_sim::card::{self, Card, Content, Item, Row, words};
-use netsplit_sim::internal::{Topic, with_term};
+use netsplit_sim::card::{self, Card, Content, Item, Row, Topic, with_term, words};
 use netsplit_sim::{Bilingual, told};
-use netsplit_text::internal::SharedSort;
+use netsplit_text::SharedSort;
 
 /// A card has at most so many rows.
 const ROWS: usize = 4;

@@ -4,8 +4,7 @@ use super::given::field;
 use super::{Given, Mark};
 use crate::mistake::Wrong;
 use crate::value::Value;
-use netsplit_sim::card::{self, Item, Row, words};
-use netsplit_sim::internal::with_term;
+use netsplit_sim::card::{self, Item, Row, with_term, words};
 use netsplit_sim::{Bilingual, NodeId};
 
 pub(super) const MARKS: &[Mark] = &[

@@ -15,8 +15,7 @@ mod ruler;
 pub(crate) use given::Given;
 
 use crate::mistake::Wrong;
-use netsplit_common::picture::internal::Phases;
-use netsplit_common::picture::{Body, Grid, Picture, PictureKind, Pipeline, Ring};
+use netsplit_common::picture::{Body, Grid, Phases, Picture, PictureKind, Pipeline, Ring};
 
 /// Something that `draw` can add to a picture.
 #[derive(Debug)]
@@ -94,6 +93,5 @@ pub(crate) fn draw(picture: &mut Picture, given: &Given) -> Result<(), Wrong> {
         Body::Ring(body) => ring::draw(body, given),
         Body::Pipeline(body) => pipeline::draw(body, given),
         Body::Phases(body) => phases::draw_present(body, given),
-        _ => Ok(()),
     }
 }

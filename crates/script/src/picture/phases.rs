@@ -7,7 +7,7 @@ use crate::intern::lasting;
 use crate::mistake::Wrong;
 use crate::node::{Letter, Script};
 use crate::value::Value;
-use netsplit_common::picture::internal::{ANSWERS, Column, Outgoing, Phases, Replayed, Round, first_value};
+use netsplit_common::picture::{ANSWERS, Column, Outgoing, Phases, Replayed, Round, first_value};
 use netsplit_sim::card::{Item, Row, Words, words};
 use netsplit_sim::{Bilingual, told};
 

@@ -4,7 +4,7 @@ use super::{Reader, Scope};
 use crate::design::Condition;
 use crate::intrinsic::Intrinsic;
 use crate::program::{Expr, Term};
-use netsplit_text::internal::SharedSort;
+use netsplit_text::SharedSort;
 
 /// Who runs a step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

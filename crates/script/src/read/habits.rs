@@ -3,7 +3,7 @@
 use crate::mistake::Mistake;
 use crate::token::{Kind, Token, tokens};
 use netsplit_sim::{Bilingual, told};
-use netsplit_text::internal::SharedSort;
+use netsplit_text::SharedSort;
 
 /// Signs and words of other languages, each with what to write instead.
 const HABITS: &[(&str, &str)] = &[

@@ -12,8 +12,7 @@ use crate::program::{Handler, Known};
 use crate::read::DURABLE;
 use crate::{Disk, Letter, Script, Value, Wrong};
 use netsplit_common::any::{AnyRecording, AnyWorld};
-use netsplit_common::picture::internal::{Outgoing, Phases, Replayed};
-use netsplit_common::picture::{Body, LatestRequest, Picture, PictureKind};
+use netsplit_common::picture::{Body, LatestRequest, Outgoing, Phases, Picture, PictureKind, Replayed};
 use netsplit_sim::trace::MessageRow;
 use netsplit_sim::{Bilingual, NodeId, Time, World, told};
 

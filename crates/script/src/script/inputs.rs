@@ -5,7 +5,7 @@ use crate::cost::Cost;
 use crate::{Script, Value};
 use netsplit_sim::world::Mail;
 use netsplit_sim::{NodeId, Scene};
-use netsplit_text::internal::SharedSort;
+use netsplit_text::SharedSort;
 
 /// A node, the place of its variable, and the value.
 pub(super) type Read = (NodeId, u16, Value);

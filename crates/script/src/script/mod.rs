@@ -20,82 +20,26 @@ mod tests;
 
 pub use crate::{Design, PRINTED, Script, Setting, SourceLine, design, systems};
 pub use about::ABOUT;
+pub use drawing::{logs, moments};
 pub use judge::{Judge, line_of_mistake};
+pub use judge::{NO_MISTAKES, RunMistake, has_exceeded_event_limit, is_recovering, mistake, seen, timed_checks};
+pub use liveness::{Timed, Uncounted};
+pub use reads::{EvidenceKind, Reads, ghost, line_prints, lines_that_set, reads, running_design};
+pub use settings::review;
 pub use settings::{PROTOCOL, answers_within};
-
-/// What the grader and explanations need. It can change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub use super::drawing::{logs, moments};
-    pub use super::judge::{
-        NO_MISTAKES, RunMistake, has_exceeded_event_limit, is_recovering, mistake, seen, timed_checks,
-    };
-    pub use super::liveness::{Timed, Uncounted};
-    pub use super::reads::{EvidenceKind, Reads, ghost, line_prints, lines_that_set, reads, running_design};
-    pub use super::settings::review;
-    pub use super::sightings::sometimes;
-    pub use crate::Value;
-    pub use crate::appendix::{Changed, appendix_line, with_longer_deadlines};
-    pub use crate::checks::{durable_memory, reads_durable};
-    pub use crate::durations::durations;
-    pub use crate::exam::{Domain, ExamRequest, computes_with, mentions, recovery, requests};
-    pub use crate::flow::{Effect, Flow, Output, Source, flow};
-    pub use crate::idle::{IdleKind, IdleWarning, InvariantOutcomes, Usage, idle_warnings};
-    pub use crate::machine::evidence::ReadItem;
-    pub use crate::node::ABANDONED;
-    pub use crate::parameter::{NodeParameter, ParameterValues, node_parameter, node_parameters, parameter_values};
-    pub use crate::picture::logs::{DrawnLog, DrawnLogs};
-    pub use crate::picture::moments::Moment;
-    pub use crate::value_use::{Use, ValueUse, value_uses};
-
-    /// Whether a script has a `picture logs`.
-    pub fn draws_logs(design: &crate::Design) -> bool {
-        matches!(design.picture, Some((crate::picture::Target::Logs, _)))
-    }
-
-    /// Whether a script has a `moments` block.
-    pub fn has_moments(design: &crate::Design) -> bool {
-        design.moments.is_some()
-    }
-
-    /// Whether a script has an `eventually` that says `with majority`.
-    pub fn checks_progress_with_majority(design: &crate::Design) -> bool {
-        !design.with_majority.is_empty()
-    }
-
-    /// Whether a script declares the invariant of this name with `eventually`.
-    pub fn is_progress_check(design: &crate::Design, invariant: &str) -> bool {
-        design.eventually.iter().any(|(name, _)| *name == invariant)
-    }
-
-    /// Whether a script or an exam says `promise causal_convergence`.
-    pub fn promises_causal_convergence(design: &crate::Design) -> bool {
-        design.promises.contains(&crate::design::CAUSAL_CONVERGENCE)
-    }
-
-    /// The names of the consistency models and isolation levels that a script or an exam promises.
-    pub fn promises(design: &crate::Design) -> &[&'static str] {
-        &design.promises
-    }
-
-    /// How the conditions of a script's invariants have come out, if this is the monitor of a script.
-    pub fn invariant_outcomes(monitor: &dyn std::any::Any) -> Option<&InvariantOutcomes> {
-        Some(&monitor.downcast_ref::<super::Judge>()?.deployment.as_ref()?.outcomes)
-    }
-}
+pub use sightings::sometimes;
 
 use crate::design::CAUSAL_CONVERGENCE;
 use crate::node::{Deployed, Deployment};
 use crate::{Mistake, Value};
 use netsplit_common::about::{About, Bugs, words};
 use netsplit_common::any::AnyProtocol;
-use netsplit_common::internal::start::Setup;
-use netsplit_common::picture::internal::AddEvent;
-use netsplit_common::picture::{LatestRequest, Picture};
+use netsplit_common::picture::{AddEvent, LatestRequest, Picture};
+use netsplit_common::start::Setup;
 use netsplit_common::{Cast, Entry, HashRing, Impossible};
 use netsplit_consistency::Level;
 use netsplit_sim::{Node, Seat, World};
-use netsplit_text::internal::SharedSort;
+use netsplit_text::SharedSort;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -243,4 +187,39 @@ impl Entry for Script {
         let greatest = |name: &str| views().filter_map(|view| view.value(name)).map(size).max().unwrap_or(0);
         judge.measured().map(greatest).collect()
     }
+}
+
+/// Whether a script has a `picture logs`.
+pub fn draws_logs(design: &crate::Design) -> bool {
+    matches!(design.picture, Some((crate::picture::Target::Logs, _)))
+}
+
+/// Whether a script has a `moments` block.
+pub fn has_moments(design: &crate::Design) -> bool {
+    design.moments.is_some()
+}
+
+/// Whether a script has an `eventually` that says `with majority`.
+pub fn checks_progress_with_majority(design: &crate::Design) -> bool {
+    !design.with_majority.is_empty()
+}
+
+/// Whether a script declares the invariant of this name with `eventually`.
+pub fn is_progress_check(design: &crate::Design, invariant: &str) -> bool {
+    design.eventually.iter().any(|(name, _)| *name == invariant)
+}
+
+/// Whether a script or an exam says `promise causal_convergence`.
+pub fn promises_causal_convergence(design: &crate::Design) -> bool {
+    design.promises.contains(&crate::design::CAUSAL_CONVERGENCE)
+}
+
+/// The names of the consistency models and isolation levels that a script or an exam promises.
+pub fn promises(design: &crate::Design) -> &[&'static str] {
+    &design.promises
+}
+
+/// How the conditions of a script's invariants have come out, if this is the monitor of a script.
+pub fn invariant_outcomes(monitor: &dyn std::any::Any) -> Option<&crate::InvariantOutcomes> {
+    Some(&monitor.downcast_ref::<Judge>()?.deployment.as_ref()?.outcomes)
 }

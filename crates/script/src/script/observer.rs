@@ -14,7 +14,7 @@ use crate::read::DURABLE;
 use crate::{Answer, Design, Mistake, Request, Script, Value, Wrong};
 use netsplit_sim::ordered::Map;
 use netsplit_sim::{EventId, Evidence, NodeId, Operation, Scene, Span, Violation, told};
-use netsplit_text::internal::SharedSort;
+use netsplit_text::SharedSort;
 use std::cell::{Cell, OnceCell, RefCell};
 use std::ops::Range;
 

@@ -4,7 +4,7 @@
 use super::{ENGINE, placed};
 use crate::{Design, Script, Setting, Value, design};
 use netsplit_common::any::{AnyProtocol, Obstacle, Outset};
-use netsplit_common::internal::start::{Review, START, reviewer};
+use netsplit_common::start::{Review, START, reviewer};
 use netsplit_common::{About, Cast, Impossible, words};
 use netsplit_sim::Span;
 use netsplit_text::words::nearest;

@@ -5,7 +5,7 @@ use crate::node::{Deployed, Deployment};
 use crate::program::Term;
 use crate::read::constant;
 use crate::{Design, Disk, Value};
-use netsplit_common::internal::start::{Cell, Column, Form, Given, Nodes, Setup, Unfit, WrongCell};
+use netsplit_common::start::{Cell, Column, Form, Given, Nodes, Setup, Unfit, WrongCell};
 use netsplit_common::{Bugs, Cast, words};
 use netsplit_sim::{NodeId, Seat, told};
 use std::sync::Arc;

@@ -8,7 +8,7 @@ mod sentence;
 
 use crate::script::PROTOCOL as SCRIPT;
 use netsplit_common::any::{AnyProtocol, Obstacle, Outset};
-use netsplit_common::internal::start::{Form, Given, Review, Unfit, WrongCell};
+use netsplit_common::start::{Form, Given, Review, Unfit, WrongCell};
 use netsplit_common::{About, Cast, Impossible, Invariant, OpForm, Role, Words, words};
 use sentence::{Sentence, narrated};
 use serde_json::{Value as Json, json};
@@ -16,7 +16,6 @@ use std::sync::LazyLock;
 
 /// What a script cannot say about itself.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct System {
     /// Its name in files and links. Its folder has the same, with `_` for `-`.
     pub name: &'static str,
@@ -150,7 +149,6 @@ impl System {
     }
 
     /// Reviews the table of the start.
-    #[doc(hidden)]
     pub fn review(&self, settings: Json, cast: &Cast) -> Review {
         let Ok(mut settings) = self.settings(settings) else { return Review::default() };
         match self.own_start() {
@@ -158,7 +156,7 @@ impl System {
                 let form = (start.form)(&Given::take(&mut settings.clone(), &[]));
                 Review { form, wrong: self.apply_own_start(&mut settings).err() }
             }
-            None => crate::script::internal::review(settings, cast),
+            None => crate::script::review(settings, cast),
         }
     }
 }

@@ -6,7 +6,6 @@ use std::fmt::Display;
 
 /// One piece of a card or a message.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Item {
     /// Data that the protocol stores or decides. Only values have colours.
     Value(Value),
@@ -41,7 +40,6 @@ pub enum Item {
     /// Items that are shown together or not at all: `n3 via n2`.
     Group(Vec<Item>),
     /// A no that is not drawn in red. Cards, messages and answers never have it, because programs match [`Item::No`] there.
-    #[doc(hidden)]
     Refusal(Bilingual),
 }
 
@@ -76,7 +74,6 @@ impl Item {
         Item::Group(items.into_iter().collect())
     }
     /// The item for drawing, where a no is no failure.
-    #[doc(hidden)]
     pub fn to_refusal(&self) -> Item {
         match self {
             Item::No(text) => Item::Refusal(text.clone()),
@@ -138,7 +135,6 @@ pub(super) fn joined(texts: &[Bilingual], en: &str, zh: &str) -> Bilingual {
 /// Data that a protocol stores or decides. Its colour depends on its text alone, so `x=2` in a log and the `2` that a client
 /// reads look alike.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Value {
     /// The key that has this value, if there are keys.
     pub key: Option<String>,

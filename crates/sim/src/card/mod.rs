@@ -14,10 +14,11 @@ mod item;
 pub(crate) mod meaning;
 
 pub use item::{Item, Value, text};
+pub use meaning::{Topic, term_of, with_term};
 pub use netsplit_text::{Words, words};
 
 use crate::{Bilingual, Localise, NodeId, told};
-use meaning::{Meaning, Topic};
+use meaning::Meaning;
 
 /// A row keeps at most so many of its values. The table of replicas shows them all, and a card as many as fit.
 pub const MOST_VALUES: usize = 32;
@@ -25,7 +26,6 @@ pub const MOST_VALUES: usize = 32;
 /// What a node shows: the two to four things that its protocol is about. Name, role and headline come from its
 /// [`Face`](crate::Face).
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Card {
     /// The most important first: with little room, the later ones are left out.
     pub rows: Vec<Row>,
@@ -60,7 +60,6 @@ impl Card {
 
 /// One line of a card: a label and what it labels.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Row {
     /// One short word, of nine letters at most.
     pub label: Bilingual,
@@ -71,14 +70,12 @@ pub struct Row {
     /// How many more items there are: before those of a log, and after those of any other row.
     pub more: u64,
     /// Whether an [`Item::No`] in it is part of the protocol, such as an abort, and no failure.
-    #[doc(hidden)]
     pub may_refuse: bool,
     topic: Meaning<Topic>,
 }
 
 /// What the items of a row are. Logs and keys are also lined up in the table of replicas.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum RowKind {
     /// A phrase or a list.
     Plain,
@@ -123,7 +120,6 @@ impl Row {
         }
     }
     /// Says that a no in the row is no failure.
-    #[doc(hidden)]
     pub fn may_refuse(self) -> Row {
         Row { may_refuse: true, ..self }
     }
@@ -154,7 +150,6 @@ impl Row {
 
 /// What a message carries. It is drawn after the message's name: `Promise` `2` `red` `in 1`.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Content {
     /// One to four items, the most important first.
     pub items: Vec<Item>,
@@ -190,7 +185,6 @@ impl Content {
 /// Nodes that together have done something, or are being counted for it: "accepted red", "promised ballot 2". The picture
 /// outlines them, and marks the nodes that two quorums share.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Quorum {
     /// What they did. The outline has the colour of the first value.
     pub label: Vec<Item>,

@@ -24,7 +24,6 @@ const LATEST: Time = Time(Span::secs(3_600).0);
 
 impl<P: Protocol> World<P> {
     /// Whether messages and timers wait until an intervention picks them.
-    #[doc(hidden)]
     pub fn is_by_hand(&self) -> bool {
         self.by_hand
     }

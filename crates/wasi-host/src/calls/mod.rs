@@ -13,7 +13,7 @@ use crate::descriptors::Descriptor;
 use crate::guest::Guest;
 use crate::host::Host;
 use crate::memory::Memory;
-use netsplit_wasi_types::{Reason, internal};
+use netsplit_wasi_types::Reason;
 
 /// The module from which programs import them.
 pub const MODULE: &str = "wasi_snapshot_preview1";
@@ -85,9 +85,9 @@ impl Call {
             return;
         }
         host.journal.change(if self.name == "path_open" {
-            internal::Call::Open
+            netsplit_wasi_types::Call::Open
         } else {
-            internal::Call::Change(count)
+            netsplit_wasi_types::Call::Change(count)
         });
         if let Ok(file) = host.descriptors.get(fd).and_then(Descriptor::file)
             && file.syncs

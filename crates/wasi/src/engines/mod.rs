@@ -6,7 +6,7 @@ pub mod wasmi;
 #[cfg(has_compiler)]
 pub mod wasmtime;
 
-use netsplit_wasi_host::internal::Process;
+use netsplit_wasi_host::Process;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 /// What executes a program.

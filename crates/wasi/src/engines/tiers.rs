@@ -4,7 +4,7 @@
 
 use super::wasmtime::{Compiled, Compiler};
 use super::{Machine, Shared};
-use netsplit_wasi_host::internal::Module;
+use netsplit_wasi_host::Module;
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 use std::time::{Duration, Instant};
 

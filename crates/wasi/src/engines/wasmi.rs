@@ -1,7 +1,7 @@
 //! Interprets a program. A call without an answer fails, and wasmi keeps the rest of the program's work for later.
 
 use super::{Machine, Shared};
-use netsplit_wasi_host::internal::{CALLS, Global, Guest, MEMORY, MODULE, START};
+use netsplit_wasi_host::{CALLS, Global, Guest, MEMORY, MODULE, START};
 use netsplit_wasi_types::{Reason, Trap};
 use wasmi::{
     AsContextMut, Caller, CompilationMode, Config, Engine, Error, Func, FuncType, Linker, Memory, Module,

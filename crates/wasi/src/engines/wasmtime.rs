@@ -3,7 +3,7 @@
 //! Loading compiled code from a cache would need `unsafe`.
 
 use super::{Machine, Shared};
-use netsplit_wasi_host::internal::{CALLS, Call, Global, Guest, MEMORY, MODULE, START};
+use netsplit_wasi_host::{CALLS, Call, Global, Guest, MEMORY, MODULE, START};
 use netsplit_wasi_types::{Reason, Trap};
 use std::pin::{Pin, pin};
 use std::task::{Context, Poll, Waker};

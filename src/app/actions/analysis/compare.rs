@@ -8,10 +8,10 @@ use crate::app::state::editor::program::{Pending, digest};
 use crate::app::state::playing::run::CurrentRun;
 use crate::app::state::shell::ui::{Detail, Place};
 use crate::locale::{ErrorMessage, word};
-use netsplit_scenario::link::{Link, decode};
-use netsplit_scenario::{Selection, Unplayable};
+use netsplit_analysis::compare::{Parting, Side};
+use netsplit_run::link::decode;
+use netsplit_run::{Link, Selection, Unplayable};
 use netsplit_sim::{EventId, Time};
-use netsplit_study::compare::{Parting, Side};
 
 /// Compares the current run with a branch.
 pub(crate) fn begin(app: &App, number: u32) {

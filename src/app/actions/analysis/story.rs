@@ -7,7 +7,7 @@ use crate::app::state::State;
 use crate::app::state::analysis::why::{Autoplay, InterruptedStory, Rewound, Why};
 use crate::app::state::playing::run::MOST_AT_ONCE;
 use crate::app::state::shell::ui::Diagram;
-use netsplit_scenario::Selection;
+use netsplit_run::Selection;
 use netsplit_sim::EventId;
 use netsplit_text::{Words, words};
 

@@ -7,7 +7,7 @@ use crate::app::actions::shell::link;
 use crate::app::handle::App;
 use crate::app::state::shell::ui::Place;
 use crate::locale::ErrorMessage;
-use netsplit_scenario::script::with_other_script;
+use netsplit_run::script::with_other_script;
 
 /// Makes the code of a link the person's own. Their earlier code stays among the versions.
 pub(crate) fn take(app: &App) {

@@ -10,10 +10,10 @@ use crate::app::state::playing::run::CurrentRun;
 use crate::app::state::shell::address::Encoded;
 use crate::app::state::shell::ui::{Detail, Dialog, Place, Text};
 use crate::locale::ErrorMessage;
-use netsplit_scenario::internal::{Capabilities, held};
-use netsplit_scenario::program::internal::javascript::{self, is_javascript, typescript_advice};
-use netsplit_scenario::program::{self, Digest, SAVED_ENDING};
-use netsplit_scenario::{Link, Scenario, Selection, file};
+use netsplit_program::javascript::{is_javascript, typescript_advice};
+use netsplit_program::{Digest, javascript};
+use netsplit_run::program::{self, SAVED_ENDING, held};
+use netsplit_run::{Capabilities, Link, Scenario, Selection, file};
 use netsplit_text::{Words, told, words};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
@@ -167,7 +167,7 @@ fn check(app: &App, name: String, mut bytes: Vec<u8>, runs: bool) -> Result<(), 
 
 fn open_saved(app: &App, bytes: &[u8]) -> Result<(), ErrorMessage> {
     let saved = program::unpack(bytes)?;
-    let link = netsplit_scenario::link::decode(&saved.link)?;
+    let link = netsplit_run::link::decode(&saved.link)?;
     let name = program::named(&link.scenario).ok_or(NO_PROGRAM)?.name;
     app.change(|state| state.programs.wanted = Some(WantedRun::Link(Box::new(link))));
     check(app, name, saved.program, false)

@@ -16,11 +16,10 @@ use crate::app::state::playing::run::{CurrentRun, MOST_AT_ONCE};
 use crate::app::state::searches::opened_find::{OpenedFind, Search};
 use crate::app::state::shell::ui::{Place, Small, Text};
 use crate::locale::ErrorMessage;
-use netsplit_explore::internal::Answer;
-use netsplit_scenario::internal::Capabilities;
-use netsplit_scenario::link::decode;
-use netsplit_scenario::script::editable;
-use netsplit_scenario::{Cursor, Scenario, Selection, Tree, Unplayable, gallery, program};
+use netsplit_run::link::decode;
+use netsplit_run::script::editable;
+use netsplit_run::{Capabilities, Cursor, Scenario, Selection, Tree, Unplayable, gallery, program};
+use netsplit_search::grade::Answer;
 use netsplit_sim::Time;
 use netsplit_text::words;
 

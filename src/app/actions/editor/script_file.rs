@@ -15,13 +15,12 @@ use crate::app::state::lessons::lesson::LessonFile;
 use crate::app::state::shell::address;
 use crate::app::state::shell::ui::{Dialog, Place, Shelf};
 use crate::locale::{ErrorMessage, word};
-use netsplit_scenario::Session;
-use netsplit_scenario::file::{self, Kind, LONGEST_FILE};
-use netsplit_scenario::internal::held;
-use netsplit_scenario::internal::lab::LabFile;
-use netsplit_scenario::program::named;
-use netsplit_study::internal::Address;
-use netsplit_study::lesson::internal::notes;
+use netsplit_run::file::{Kind, LONGEST_FILE};
+use netsplit_run::lab::LabFile;
+use netsplit_run::program::{held, named};
+use netsplit_run::{Session, file};
+use netsplit_teaching::address::Address;
+use netsplit_teaching::lesson::notes;
 use web_sys::File;
 
 /// The largest file that is read, in bytes: the longest scenario file, in UTF-16.

@@ -10,8 +10,8 @@ use crate::app::state::gallery::builder::faults::Kind;
 use crate::app::state::gallery::builder::{BuilderState, changes, faults, field_id, mistake, path};
 use crate::app::state::shell::ui::Dialog;
 use crate::locale::word;
-use netsplit_scenario::file::document::Document;
-use netsplit_scenario::{Scenario, catalogue, file};
+use netsplit_run::file::document::Document;
+use netsplit_run::{Scenario, catalogue, file};
 use netsplit_sim::Span;
 
 /// Begins a scenario of the catalogue's first protocol.

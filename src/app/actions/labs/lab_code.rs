@@ -10,7 +10,7 @@ use crate::app::state::labs::open_lab;
 use crate::app::state::playing::run::CurrentRun;
 use crate::app::state::shell::ui::Place;
 use crate::locale::ErrorMessage;
-use netsplit_scenario::internal::lab::LabFile;
+use netsplit_run::lab::LabFile;
 
 /// Plays the first test of a level with the code in the editor.
 pub(crate) fn watch_level(app: &App, level: usize) {

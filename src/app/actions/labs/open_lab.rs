@@ -7,8 +7,8 @@ use crate::app::state::labs::open_lab;
 use crate::app::state::playing::run::CurrentRun;
 use crate::app::state::shell::ui::{Small, Text};
 use crate::locale::ErrorMessage;
-use netsplit_scenario::internal::lab::LabFile;
-use netsplit_study::internal::Address;
+use netsplit_run::lab::LabFile;
+use netsplit_teaching::address::Address;
 
 /// Opens the lab that the address names, without a new entry in the browser's history.
 pub(crate) fn follow_address(app: &App, address: Address) {

@@ -9,10 +9,10 @@ use crate::app::state::lessons::chapter::OpenChapter;
 use crate::app::state::lessons::progress;
 use crate::app::state::playing::run::CurrentRun;
 use crate::locale::ErrorMessage;
-use netsplit_scenario::internal::parse_reading;
-use netsplit_study::internal::Address;
-use netsplit_study::internal::course::Chapter;
-use netsplit_study::lesson;
+use netsplit_run::file::parse_reading;
+use netsplit_teaching::address::Address;
+use netsplit_teaching::course::Chapter;
+use netsplit_teaching::lesson::notes::read;
 use std::rc::Rc;
 
 /// Opens the part that the address asks for.
@@ -28,7 +28,7 @@ async fn load(chapter: &'static Chapter, place: usize) -> Result<(OpenChapter, C
     let reading = site_files::built_in(&Address::Chapter(chapter), |text| parse_reading(&text)).await?;
     let place = place.min(reading.parts.len().saturating_sub(1));
     let notes = site_files::built_in_text(&reading.parts[place].figure.file()).await?;
-    let file = lesson::internal::notes::read(&notes, None).map_err(site_files::outdated)?;
+    let file = read(&notes, None).map_err(site_files::outdated)?;
     let mut figure = CurrentRun::start(file.scenario.clone())?;
     figure.set_notes(Rc::new(file), Vec::new());
     Ok((OpenChapter { chapter, reading, place }, figure))

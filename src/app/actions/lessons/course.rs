@@ -6,7 +6,7 @@ use crate::app::handle::App;
 use crate::app::state::lessons::course::{Listing, order_to_continue};
 use crate::app::state::lessons::progress;
 use crate::app::state::shell::ui::{Dialog, Shelf};
-use netsplit_study::internal::{Address, SitePath};
+use netsplit_teaching::address::{Address, SitePath};
 
 /// The id of the button that leads from an opening to its first item.
 pub(crate) const BEGIN: &str = "begin-section";

@@ -11,11 +11,11 @@ use crate::app::state::playing::replaced_run::ReplacedRun;
 use crate::app::state::playing::run::{CurrentRun, NORMAL};
 use crate::app::state::shell::address;
 use crate::app::state::shell::ui::{Diagram, Dialog, Middle, Place, Shelf};
-use netsplit_scenario::link::lesson as lesson_link;
-use netsplit_scenario::{Refusal, View};
+use netsplit_run::link::lesson as lesson_link;
+use netsplit_run::{Refusal, View};
 use netsplit_sim::NodeId;
-use netsplit_study::internal::Address;
-use netsplit_study::lesson::Picking;
+use netsplit_teaching::address::Address;
+use netsplit_teaching::lesson::Picking;
 use std::rc::Rc;
 
 /// Opens the built-in lesson or puzzle that the address asks for.

@@ -7,8 +7,8 @@ use crate::app::browser::{self, site_files};
 use crate::app::handle::App;
 use crate::app::state::playing::run::{CurrentRun, MOST_AT_ONCE};
 use crate::app::state::shell::ui::Place;
-use netsplit_study::internal::Address;
-use netsplit_study::lesson::internal::notes;
+use netsplit_teaching::address::Address;
+use netsplit_teaching::lesson::notes;
 use netsplit_text::{Words, words};
 use std::rc::Rc;
 

@@ -11,10 +11,11 @@ use crate::app::state::lessons::note_form::{Entries, NoteForm};
 use crate::app::state::playing::run::CurrentRun;
 use crate::app::state::shell::ui::{Dialog, Place, Ui};
 use crate::locale::ErrorMessage;
-use netsplit_scenario::file::FileError;
-use netsplit_scenario::file::document::Document;
-use netsplit_scenario::{Link, Tree};
-use netsplit_study::lesson::internal::notes::{self, Notes, OwnNotes};
+use netsplit_run::file::FileError;
+use netsplit_run::file::document::Document;
+use netsplit_run::{Link, Tree};
+use netsplit_teaching::lesson::notes::Notes;
+use netsplit_teaching::lesson::{OwnNotes, notes};
 use netsplit_text::{Words, words};
 
 /// The name of the open form in the tab's storage.

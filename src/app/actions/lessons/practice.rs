@@ -11,12 +11,11 @@ use crate::app::state::lessons::progress;
 use crate::app::state::playing::run::CurrentRun;
 use crate::app::state::shell::ui::Place;
 use crate::locale::ErrorMessage;
-use netsplit_scenario::Unplayable;
-use netsplit_scenario::internal::by_hand::make_move;
-use netsplit_sim::Span;
-use netsplit_sim::internal::Control;
-use netsplit_study::internal::Address;
-use netsplit_study::internal::practice::{Kind, Scene, Size, Spot};
+use netsplit_run::Unplayable;
+use netsplit_run::by_hand::make_move;
+use netsplit_sim::{Control, Span};
+use netsplit_teaching::address::Address;
+use netsplit_teaching::practice::{Kind, Scene, Size, Spot};
 use netsplit_text::{Localise, Words, told, words};
 
 /// The name under which the tab stores the item that a problem belongs to. The address has only the problem.

@@ -8,10 +8,10 @@ use crate::app::state::lessons::progress;
 use crate::app::state::lessons::puzzle::{PuzzleState, RuleOn};
 use crate::app::state::playing::run::CurrentRun;
 use crate::app::state::shell::ui::Place;
-use netsplit_scenario::Session;
+use netsplit_run::Session;
 use netsplit_sim::Fork;
-use netsplit_study::lesson::begin;
-use netsplit_study::lesson::internal::puzzle::{Hint, play_solution, with_rule};
+use netsplit_teaching::lesson::begin;
+use netsplit_teaching::lesson::puzzle::{Hint, play_solution, with_rule};
 
 /// Shows the next hint. If one with a move is shown already, it does what that says.
 pub(crate) fn hint(app: &App) {

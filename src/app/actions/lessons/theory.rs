@@ -6,9 +6,9 @@ use crate::app::handle::App;
 use crate::app::state::lessons::theory::Theory;
 use crate::app::state::shell::command::Command;
 use crate::app::state::shell::ui::Place;
-use netsplit_scenario::{Refusal, Unplayable, link as links};
+use netsplit_run::{Refusal, Unplayable, link as links};
 use netsplit_sim::{Intervention, MsgName};
-use netsplit_study::theory::{Act, Ask, Deed, Game, Page};
+use netsplit_teaching::theory::{Act, Ask, Deed, Game, Page};
 
 /// Changes something about it.
 pub(crate) fn change<R>(app: &App, change: impl FnOnce(&mut Theory) -> R) -> Option<R> {

@@ -5,10 +5,9 @@ use crate::app::browser;
 use crate::app::handle::App;
 use crate::app::state::playing::run::CurrentRun;
 use crate::app::state::shell::ui::Ui;
-use netsplit_scenario::internal::by_hand::{possible_moves, waiting};
-use netsplit_scenario::{Selection, Tree};
-use netsplit_sim::internal::Control;
-use netsplit_sim::{Condition, Intervention, MsgName, NodeId};
+use netsplit_run::by_hand::{possible_moves, waiting};
+use netsplit_run::{Selection, Tree};
+use netsplit_sim::{Condition, Control, Intervention, MsgName, NodeId};
 use netsplit_text::{Words, words};
 
 const NOT_BY_HAND: Words = words("This run cannot be played by hand.", "这次运行不能手动进行。");

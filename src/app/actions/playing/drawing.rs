@@ -5,11 +5,11 @@ use crate::app::handle::App;
 use crate::app::stage::Board;
 use crate::app::state::playing::run::CurrentRun;
 use crate::app::state::shell::ui::Ui;
-use crate::draw::spacetime::CutLine;
-use netsplit_scenario::internal::drawing::Position;
-use netsplit_scenario::{Refusal, Selection};
+use netsplit_analysis::drawing::{Drawing, DrawingEdit, DrawingError};
+use netsplit_draw::CutLine;
+use netsplit_run::drawing::Position;
+use netsplit_run::{Refusal, Selection};
 use netsplit_sim::{EventId, Time};
-use netsplit_study::internal::{Drawing, DrawingEdit, DrawingError};
 
 /// Makes a stroke, and returns the position of the event that it has placed, if any.
 pub(crate) fn apply(app: &App, stroke: &DrawingEdit) -> Result<Option<Position>, DrawingError> {

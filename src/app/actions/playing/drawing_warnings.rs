@@ -2,9 +2,8 @@
 
 use crate::app::handle::App;
 use crate::app::state::shell::ui::Place;
-use netsplit_scenario::Scenario;
-use netsplit_scenario::internal::drawing;
-use netsplit_study::internal::Drawing;
+use netsplit_analysis::drawing::Drawing;
+use netsplit_run::{Scenario, drawing};
 use netsplit_text::{Bilingual, Localise, told};
 
 /// Shows the warnings for the run that has just been opened, if it has any.

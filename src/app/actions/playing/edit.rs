@@ -7,10 +7,10 @@ use crate::app::state::playing::replaced_run::{self, REMEMBERED, ReplacedRun};
 use crate::app::state::playing::run::{CurrentRun, Standing};
 use crate::app::state::shell::ui::Place;
 use crate::locale::word;
-use netsplit_scenario::edit::{Change, Edited, edit};
-use netsplit_scenario::{Selection, View};
+use netsplit_analysis::drawing::Drawing;
+use netsplit_run::edit::{Change, Edited, edit};
+use netsplit_run::{Selection, View};
 use netsplit_sim::{NodeId, Topology};
-use netsplit_study::internal::Drawing;
 
 /// To see whether a protocol keeps to the links, it is played for so many events.
 const PROBE: u32 = 2_000;

@@ -11,12 +11,11 @@ use crate::app::state::playing::describe;
 use crate::app::state::playing::run::{CurrentRun, Undone};
 use crate::app::state::shell::ui::{Detail, Place};
 use crate::locale::word;
-use netsplit_scenario::internal::is_unplayed_sandbox;
-use netsplit_scenario::state::TreeStep;
-use netsplit_scenario::{Refusal, Scenario, Selection, Tree, gallery};
-use netsplit_sim::internal::Control;
-use netsplit_sim::{Intervention, NodeId};
-use netsplit_study::why::StateField;
+use netsplit_analysis::why::StateField;
+use netsplit_run::sandbox::is_unplayed_sandbox;
+use netsplit_run::state::TreeStep;
+use netsplit_run::{Refusal, Scenario, Selection, Tree, gallery};
+use netsplit_sim::{Control, Intervention, NodeId};
 
 /// Plays another branch.
 pub(crate) fn switch_branch(app: &App, to: u32) {

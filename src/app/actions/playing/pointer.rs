@@ -7,12 +7,12 @@ use crate::app::handle::App;
 use crate::app::stage::{Board, Gesture};
 use crate::app::state::lessons::lesson_action;
 use crate::app::state::shell::ui::{Inspector, Menu, Middle};
-use crate::draw::Thing;
+use netsplit_draw::Thing;
 use netsplit_protocols::picture::PictureKind;
-use netsplit_scenario::Selection;
-use netsplit_scenario::edit::Change;
+use netsplit_run::Selection;
+use netsplit_run::edit::Change;
 use netsplit_sim::NodeId;
-use netsplit_study::internal::practice::Spot;
+use netsplit_teaching::practice::Spot;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, MouseEvent, PointerEvent, WheelEvent};
 

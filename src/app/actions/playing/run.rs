@@ -13,11 +13,11 @@ use crate::app::state::searches::hunt::HuntState;
 use crate::app::state::shell::settings;
 use crate::app::state::shell::ui::{Detail, Diagram, Place, Text, was_open};
 use crate::locale::{ErrorMessage, word};
-use netsplit_scenario::internal::is_sandbox;
-use netsplit_scenario::{Cursor, Link, Scenario, Selection, Session, Unplayable};
-use netsplit_sim::EventId;
-use netsplit_sim::internal::Control;
-use netsplit_study::internal::{Address, best_scenarios};
+use netsplit_run::sandbox::is_sandbox;
+use netsplit_run::{Cursor, Link, Scenario, Selection, Session, Unplayable};
+use netsplit_sim::{Control, EventId};
+use netsplit_teaching::address::Address;
+use netsplit_teaching::best_scenarios;
 
 /// Makes another run the current one.
 pub(crate) fn put(app: &App, run: CurrentRun, playing: bool) {

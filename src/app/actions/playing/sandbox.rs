@@ -4,9 +4,9 @@ use super::{by_hand, edit, run};
 use crate::app::actions::editor::script;
 use crate::app::handle::App;
 use crate::app::state::shell::ui::Place;
-use netsplit_scenario::edit::Change;
-use netsplit_scenario::gallery;
-use netsplit_scenario::internal::{sandbox_like, sandbox_name};
+use netsplit_run::edit::Change;
+use netsplit_run::gallery;
+use netsplit_run::sandbox::{sandbox_like, sandbox_name};
 use netsplit_text::{Words, words};
 
 const NO_SANDBOX: Words = words("Programs and logs have no sandbox.", "程序和日志没有沙盒。");

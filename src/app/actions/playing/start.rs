@@ -5,9 +5,9 @@ use crate::app::handle::App;
 use crate::app::state::playing::run::CurrentRun;
 use crate::app::state::playing::start_draft::StartDraft;
 use crate::app::state::shell::ui::Place;
-use netsplit_scenario::edit::Change;
-use netsplit_scenario::internal::start_table::{self, StartTable, start_of};
-use netsplit_scenario::{Scenario, Tree};
+use netsplit_run::edit::Change;
+use netsplit_run::start_table::{StartTable, start_of};
+use netsplit_run::{Scenario, Tree, start_table};
 use netsplit_sim::NodeId;
 use netsplit_text::{Words, words};
 

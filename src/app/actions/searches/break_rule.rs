@@ -8,11 +8,11 @@ use crate::app::state::State;
 use crate::app::state::playing::run::CurrentRun;
 use crate::app::state::searches::break_rule::{Phase, RuleTrial, Source};
 use crate::app::state::shell::ui::{Place, Small, Text, was_open};
-use netsplit_explore::internal::{scenario_of_bug, without_bug};
-use netsplit_scenario::{Prose, Scenario};
+use netsplit_analysis::{BugRule, bug_rules};
+use netsplit_run::{Prose, Scenario};
+use netsplit_script::Changed;
+use netsplit_search::hunt::{scenario_of_bug, without_bug};
 use netsplit_sim::{EventId, Span, Time};
-use netsplit_study::internal::changed_rule::Changed;
-use netsplit_study::internal::{BugRule, bug_rules};
 use netsplit_text::{Bilingual, Words, told, words};
 
 /// A replay takes about so many seconds of watching.

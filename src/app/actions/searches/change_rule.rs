@@ -9,8 +9,9 @@ use crate::app::state::State;
 use crate::app::state::playing::run::CurrentRun;
 use crate::app::state::searches::told_find::{Change, FindSearch};
 use crate::app::state::shell::ui::Place;
-use netsplit_scenario::script::with_other_script;
-use netsplit_study::internal::changed_rule::{self, Changed};
+use netsplit_run::script::with_other_script;
+use netsplit_script::Changed;
+use netsplit_teaching::changed_rule;
 use netsplit_text::{Words, words};
 
 const NO_SCRIPT: Words =

@@ -5,8 +5,8 @@ use crate::app::handle::App;
 use crate::app::state::State;
 use crate::app::state::searches::find::{FIELD, Finder, Found};
 use crate::app::state::shell::ui::Detail;
-use netsplit_scenario::Selection;
-use netsplit_study::find::Way;
+use netsplit_analysis::find::Way;
+use netsplit_run::Selection;
 
 /// Changes nothing but what is shown of what is looked for.
 pub(crate) fn change_ui(app: &App, change: impl FnOnce(&mut Finder)) {

@@ -12,7 +12,8 @@ use crate::app::state::searches::opened_find::{OpenedFind, Search};
 use crate::app::state::shell::ui::{Detail, Place};
 use crate::locale::{ErrorMessage, word};
 use crate::worker::FoundRun;
-use netsplit_scenario::link::{Link, decode};
+use netsplit_run::Link;
+use netsplit_run::link::decode;
 
 /// Opens the panel, and searches for any broken promise. The first find takes over the frame.
 pub(crate) fn open(app: &App) {

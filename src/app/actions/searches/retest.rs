@@ -9,11 +9,11 @@ use crate::app::state::playing::run::CurrentRun;
 use crate::app::state::shell::ui::Place;
 use crate::locale::ErrorMessage;
 use crate::worker::RetestAnswer;
-use netsplit_scenario::internal::Capabilities;
-use netsplit_scenario::link::decode;
-use netsplit_scenario::{Expectation, Link, Scenario, open_to_judge};
+use netsplit_analysis::replay::Judge;
+use netsplit_run::link::decode;
+use netsplit_run::{Capabilities, Expectation, Link, Scenario, open_to_judge};
+use netsplit_search::sweep::first_flaw;
 use netsplit_sim::Time;
-use netsplit_study::sweep::{Judge, first_flaw};
 
 /// The first edit of a run plays at most this many of its events, to learn whether it fails. Finds have far fewer.
 const LOOK_AHEAD: u32 = 2_000;

@@ -10,8 +10,10 @@ use crate::app::state::searches::told_find::{Change, FindSearch};
 use crate::app::state::shell::guide::LEAD;
 use crate::app::state::shell::ui::{Detail, Place};
 use crate::worker::notes_without_find;
-use netsplit_scenario::Scenario;
-use netsplit_study::internal::{Address, Conclusion, mistake_in_moments};
+use netsplit_analysis::Conclusion;
+use netsplit_analysis::why::mistake_in_moments;
+use netsplit_run::Scenario;
+use netsplit_teaching::address::Address;
 
 /// Searches for a run that fails with the changed script, and holds with the original.
 pub(crate) fn search_change(app: &App, original: Scenario, changed: Scenario) {

@@ -10,10 +10,10 @@ use crate::app::state::shell::address::{self, EMBED, Encoded};
 use crate::app::state::shell::history_entry;
 use crate::app::state::shell::ui::{INSPECTOR_FOLDED, Inspector};
 use crate::locale::{Words, word};
-use netsplit_scenario::View;
-use netsplit_scenario::link::LONGEST_LINK;
-use netsplit_scenario::link::lesson::{self, with_moves};
-use netsplit_study::internal::Address;
+use netsplit_run::View;
+use netsplit_run::link::lesson::with_moves;
+use netsplit_run::link::{LONGEST_LINK, lesson};
+use netsplit_teaching::address::Address;
 
 /// The link to the run as it stands.
 pub(crate) fn compose(app: &App) -> Encoded {

@@ -11,13 +11,12 @@ use crate::app::state::labs::open_lab;
 use crate::app::state::lessons::course::Listing;
 use crate::app::state::lessons::lesson::LessonFile;
 use crate::locale::ErrorMessage;
-use netsplit_scenario::Scenario;
-use netsplit_scenario::course::Course;
-use netsplit_scenario::file::{self, Kind};
-use netsplit_scenario::internal::Capabilities;
-use netsplit_scenario::internal::lab::LabFile;
-use netsplit_study::internal::{Address, SitePath};
-use netsplit_study::lesson::internal::notes;
+use netsplit_run::course::Course;
+use netsplit_run::file::Kind;
+use netsplit_run::lab::LabFile;
+use netsplit_run::{Capabilities, Scenario, file};
+use netsplit_teaching::address::{Address, SitePath};
+use netsplit_teaching::lesson::notes;
 use web_sys::File;
 
 /// What a file has turned out to be.

@@ -4,10 +4,10 @@ use crate::app::browser::{self, panic_report};
 use crate::app::handle::App;
 use crate::app::state::shell::settings::apply_theme;
 use crate::app::state::shell::ui::{Diagram, Small, Theme};
-use crate::draw::{Axis, Showing};
 use crate::locale::Language;
+use netsplit_draw::{Axis, Showing};
 use netsplit_sim::NodeId;
-use netsplit_study::internal::Address;
+use netsplit_teaching::address::Address;
 
 /// Shows the diagram in another way, which the browser remembers as far as it suits any run.
 pub(crate) fn show(app: &App, change: impl FnOnce(&mut Showing)) {

@@ -17,9 +17,8 @@ use crate::app::state::shell::address;
 use crate::app::state::shell::ui::{Dialog, Place, Shelf, Ui};
 use crate::locale::{ErrorMessage, word};
 use netsplit_protocols::About;
-use netsplit_scenario::internal::Capabilities;
-use netsplit_scenario::{catalogue, file, gallery};
-use netsplit_study::internal::{Address, AddressError, List};
+use netsplit_run::{Capabilities, catalogue, file, gallery};
+use netsplit_teaching::address::{Address, AddressError, List};
 
 /// Whether the address asks for the front page.
 pub(crate) fn is_front_page() -> bool {

@@ -3,9 +3,9 @@
 use crate::app::actions::playing::run::go_to;
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
-use netsplit_exchange::internal::Sequence;
+use netsplit_analysis::Conclusion;
+use netsplit_exchange::Sequence;
 use netsplit_sim::EventId;
-use netsplit_study::internal::Conclusion;
 use netsplit_text::{Bilingual, Words, words};
 use yew::prelude::*;
 

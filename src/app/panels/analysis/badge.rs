@@ -12,11 +12,11 @@ use crate::app::state::playing::run::CurrentRun;
 use crate::app::state::shell::command::Command;
 use crate::app::state::shell::ui::{Small, Text};
 use crate::locale::{Language, word};
-use netsplit_check::verdict::Level;
-use netsplit_scenario::Expectation;
-use netsplit_scenario::internal::model_title;
-use netsplit_study::internal::{Conclusion, TEST_PASSES};
-use netsplit_study::why::DEADLOCK;
+use netsplit_analysis::Conclusion;
+use netsplit_analysis::flaws::TEST_PASSES;
+use netsplit_analysis::why::DEADLOCK;
+use netsplit_histories::verdict::Level;
+use netsplit_run::{Expectation, model_title};
 use netsplit_text::{Bilingual, Words, told, words};
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! Describes the state changes of an event.
 
 use crate::locale::{Language, word};
-use netsplit_scenario::script::PRINTED;
-use netsplit_study::why::{FieldChange, TreeStep};
+use netsplit_analysis::why::{FieldChange, TreeStep};
+use netsplit_script::PRINTED;
 
 /// So many changes of an event are told; the inspector shows all.
 const MOST_CHANGES: usize = 3;

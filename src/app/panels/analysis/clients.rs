@@ -12,16 +12,15 @@ use crate::app::state::analysis::consistency::ConsistencyState;
 use crate::app::state::playing::describe;
 use crate::app::state::playing::run::CurrentRun;
 use crate::app::state::shell::ui::Diagram;
-use crate::draw::refusals::with_refusals;
 use crate::locale::{Language, Localise, Words, word};
-use netsplit_check::verdict::{Level, Refutation, Verdict};
-use netsplit_scenario::OpNow;
-use netsplit_scenario::internal::model_title;
-use netsplit_scenario::verdicts::Judged;
+use netsplit_analysis::flaws::promises_causal_convergence;
+use netsplit_analysis::picture;
+use netsplit_analysis::why::{contradiction_in_words, edge_in_words};
+use netsplit_draw::with_refusals;
+use netsplit_histories::verdict::{Level, Refutation, Verdict};
+use netsplit_run::verdicts::Judged;
+use netsplit_run::{OpNow, model_title};
 use netsplit_sim::Time;
-use netsplit_study::flaws::promises_causal_convergence;
-use netsplit_study::picture;
-use netsplit_study::why::{contradiction_in_words, edge_in_words};
 use yew::prelude::*;
 
 /// So many of the operations are listed that together fail: few, unless nobody had time to find out which ones matter.

@@ -3,10 +3,10 @@
 use crate::app::panels::widgets::items::entry_class;
 use crate::app::state::playing::run::CurrentRun;
 use crate::locale::{Language, word};
+use netsplit_analysis::picture;
 use netsplit_sim::causality::{Relation, relation, vector};
 use netsplit_sim::{EventId, NodeId};
-use netsplit_study::picture;
-use netsplit_text::internal::SharedSort;
+use netsplit_text::SharedSort;
 use yew::prelude::*;
 
 /// Of longer vectors, only so many entries that differ are shown.

@@ -3,13 +3,12 @@
 use crate::app::panels::widgets::items::Items;
 use crate::app::state::playing::describe;
 use crate::app::state::playing::run::CurrentRun;
-use crate::draw::refusals::with_refusals;
 use crate::locale::Language;
-use netsplit_scenario::OpNow;
+use netsplit_analysis::compare::{ComparedRequest, Noticed, Side};
+use netsplit_analysis::picture;
+use netsplit_draw::with_refusals;
+use netsplit_run::OpNow;
 use netsplit_sim::EventId;
-use netsplit_study::compare::Side;
-use netsplit_study::internal::{ComparedRequest, Noticed};
-use netsplit_study::picture;
 use netsplit_text::{Bilingual, Words, told, words};
 use yew::prelude::*;
 

@@ -6,9 +6,9 @@ use crate::app::panels::playing::transport::pointer;
 use crate::app::stage::Board;
 use crate::app::state::playing::describe;
 use crate::locale::{Language, word};
+use netsplit_analysis::curve::{Curve, curves};
 use netsplit_protocols::Measure;
 use netsplit_sim::Time;
-use netsplit_study::curve::{Curve, curves};
 use yew::prelude::*;
 
 pub(crate) fn measures(app: &App) -> Html {

@@ -16,14 +16,14 @@ use crate::app::panels::widgets::tree::{tree, tree_with_logs};
 use crate::app::state::playing::run::CurrentRun;
 use crate::app::state::playing::{context_actions, describe};
 use crate::locale::{Language, Localise, Words, word};
+use netsplit_analysis::picture;
+use netsplit_program::{CallKind, Handler, HandlerKind};
 use netsplit_protocols::words;
-use netsplit_scenario::internal::held::main_source;
-use netsplit_scenario::program::internal::{CallKind, Handler, HandlerKind};
-use netsplit_scenario::{Selection, StateNow, script};
+use netsplit_run::program::held::main_source;
+use netsplit_run::{Selection, StateNow, script};
 use netsplit_sim::causality::{Relation, path, relation};
 use netsplit_sim::trace::{Fate, MessageRow, What};
 use netsplit_sim::{Condition, EventId, MsgName, NodeId, Time};
-use netsplit_study::picture;
 use netsplit_text::told;
 use serde_json::Value;
 use std::borrow::Cow;
@@ -202,7 +202,7 @@ impl Look<'_> {
             return Html::default();
         }
         let now = self.run.cursor().time;
-        let one = |timer: &netsplit_scenario::TimerNow| {
+        let one = |timer: &netsplit_run::TimerNow| {
             let left = describe::span(timer.due.since(now));
             fact(
                 &describe::armed_timer(self.run, node, timer.name, self.language),
@@ -245,7 +245,7 @@ impl Look<'_> {
 
     /// The simulator's clocks also count a node's start, so they would contradict those of a drawing.
     fn has_own_clocks(&self) -> bool {
-        netsplit_scenario::internal::drawing::is_drawing(self.run.session().scenario())
+        netsplit_run::drawing::is_drawing(self.run.session().scenario())
     }
 
     fn clocks(&self, now: &StateNow, before: Option<&StateNow>) -> Html {

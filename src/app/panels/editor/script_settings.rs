@@ -5,9 +5,9 @@ use crate::app::panels::use_app;
 use crate::app::panels::widgets::markdown::inline;
 use crate::app::state::playing::run::CurrentRun;
 use crate::locale::{ErrorMessage, Language, word};
-use netsplit_scenario::Tree;
-use netsplit_scenario::script::{Setting, design};
-use netsplit_script::Value;
+use netsplit_run::Tree;
+use netsplit_run::script::design;
+use netsplit_script::{Setting, Value};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 

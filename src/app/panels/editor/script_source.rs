@@ -3,7 +3,7 @@
 use crate::app::actions::editor::script;
 use crate::app::handle::App;
 use crate::locale::{Language, word};
-use netsplit_scenario::script::Design;
+use netsplit_script::Design;
 use netsplit_script::token::Kind;
 use std::cell::RefCell;
 use std::rc::Rc;

@@ -7,11 +7,11 @@ use crate::app::panels::widgets::controls::act;
 use crate::app::state::playing::describe;
 use crate::app::state::shell::ui::{Dialog, Place};
 use crate::locale::word;
+use netsplit_analysis::tag::Tag;
 use netsplit_protocols::About;
-use netsplit_scenario::internal::{Capabilities, is_sandbox, sandbox_name};
-use netsplit_scenario::{Scenario, gallery};
-use netsplit_study::internal::best_scenarios;
-use netsplit_study::tag::Tag;
+use netsplit_run::sandbox::{is_sandbox, sandbox_name};
+use netsplit_run::{Capabilities, Scenario, gallery};
+use netsplit_teaching::best_scenarios;
 use netsplit_text::told;
 use yew::prelude::*;
 

@@ -3,11 +3,10 @@
 use super::scenario_cards::open_on_click;
 use crate::app::handle::App;
 use crate::locale::word;
-use netsplit_protocols::internal::FEATURED;
 use netsplit_protocols::subjects::subjects;
-use netsplit_protocols::{About, Words, words};
-use netsplit_scenario::catalogue;
-use netsplit_scenario::internal::sandbox_name;
+use netsplit_protocols::{About, FEATURED, Words, words};
+use netsplit_run::catalogue;
+use netsplit_run::sandbox::sandbox_name;
 use yew::prelude::*;
 
 const SCENARIOS: Words = words("scenarios", "个场景");

@@ -12,9 +12,9 @@ use crate::app::panels::widgets::controls::{act, button, on_command};
 use crate::app::state::shell::command::Command;
 use crate::app::state::shell::ui::Dialog;
 use crate::locale::word;
+use netsplit_analysis::tag::Tag;
 use netsplit_protocols::{Words, words};
-use netsplit_scenario::gallery;
-use netsplit_study::tag::Tag;
+use netsplit_run::gallery;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

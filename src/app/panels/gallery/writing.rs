@@ -22,9 +22,10 @@ use crate::app::state::lessons::lesson::LessonFile;
 use crate::app::state::shell::command::Command;
 use crate::app::state::shell::ui::Dialog;
 use crate::locale::{ErrorMessage, word};
-use netsplit_scenario::file::{self, FileError, Kind};
-use netsplit_scenario::internal::lab::LabFile;
-use netsplit_study::lesson::internal::notes;
+use netsplit_run::file;
+use netsplit_run::file::{FileError, Kind};
+use netsplit_run::lab::LabFile;
+use netsplit_teaching::lesson::notes;
 use netsplit_text::{Words, words};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
@@ -195,7 +196,7 @@ pub(super) fn Writing() -> Html {
 fn mistake(text: &str) -> Option<OpenError> {
     match file::kind(text) {
         Kind::Lesson if file::has_notes(text) => notes::read(text, None).err().map(OpenError::from),
-        Kind::Lesson => netsplit_study::lesson::read(text).err().map(OpenError::from),
+        Kind::Lesson => netsplit_teaching::lesson::read(text).err().map(OpenError::from),
         Kind::Lab => LabFile::read(text, None).err().map(OpenError::from),
         Kind::Course => Some(OpenError { place: None, complaint: IS_COURSE.into() }),
         _ => crate::app::state::gallery::builder::mistake(text).map(OpenError::from),

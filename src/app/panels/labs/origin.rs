@@ -5,7 +5,7 @@ use crate::app::actions::labs::lab_code;
 use crate::app::handle::App;
 use crate::app::panels::widgets::controls::act;
 use crate::app::state::labs::origin::Origin;
-use netsplit_explore::grade::Difference;
+use netsplit_search::grade::Difference;
 use netsplit_text::{Words, words};
 use yew::prelude::*;
 

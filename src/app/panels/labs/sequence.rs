@@ -1,7 +1,7 @@
 //! Draws a lab's picture: a small sequence diagram.
 
 use crate::locale::Language;
-use netsplit_scenario::internal::lab::Stroke;
+use netsplit_run::lab::Stroke;
 use netsplit_text::told;
 use yew::prelude::*;
 

@@ -10,7 +10,7 @@ use crate::app::panels::widgets::guide::{Content, Forward, Progress, Step, open_
 use crate::app::panels::widgets::markdown::{inline_in, paragraphs};
 use crate::app::state::lessons::chapter::OpenChapter;
 use crate::locale::word;
-use netsplit_scenario::internal::chapter::Part;
+use netsplit_run::chapter::Part;
 use netsplit_text::{Words, words};
 use yew::prelude::*;
 

@@ -11,7 +11,7 @@ use crate::app::state::lessons::note_form::NoteForm;
 use crate::app::state::shell::command::Command;
 use crate::app::state::shell::ui::Dialog;
 use crate::locale::word;
-use netsplit_study::lesson::internal::notes::{LONGEST_NOTE, LONGEST_TITLE, MOST_NOTES};
+use netsplit_run::notes::{LONGEST_NOTE, LONGEST_TITLE, MOST_NOTES};
 use netsplit_text::{Words, told, words};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};

@@ -16,11 +16,11 @@ use crate::app::panels::widgets::markdown::with_code;
 use crate::app::state::State;
 use crate::app::state::playing::run::CurrentRun;
 use crate::locale::{Language, word};
-use netsplit_scenario::internal::edits::Edit;
+use netsplit_analysis::bug_rules;
+use netsplit_run::edits::Edit;
 use netsplit_sim::card::Item;
-use netsplit_study::internal::bug_rules;
-use netsplit_study::lesson::internal::notes::{PlacedNote, RowChange};
-use netsplit_study::lesson::{Piece, pieces};
+use netsplit_teaching::lesson::notes::{PlacedNote, RowChange};
+use netsplit_teaching::lesson::{Piece, pieces};
 use netsplit_text::{Words, words};
 use yew::prelude::*;
 
@@ -228,7 +228,6 @@ pub(super) fn with_values(text: &str, language: Language) -> Html {
     let one = |piece| match piece {
         Piece::Text(text) => with_code(text),
         Piece::Value(value) => Items { names: &[], language }.value(&value, false),
-        _ => Html::default(),
     };
     pieces(text).into_iter().map(one).collect()
 }

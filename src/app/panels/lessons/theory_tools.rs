@@ -5,9 +5,9 @@ use crate::app::handle::App;
 use crate::app::icons::icon;
 use crate::app::state::lessons::theory::Theory;
 use crate::locale::{Language, word};
-use netsplit_scenario::internal::faults;
+use netsplit_run::faults;
 use netsplit_sim::{Intervention, Manner, NodeId};
-use netsplit_study::theory::{Act, Ask, Deed, Game, Page, Variant};
+use netsplit_teaching::theory::{Act, Ask, Deed, Game, Page, Variant};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

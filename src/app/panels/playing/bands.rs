@@ -1,9 +1,9 @@
 //! Shows which nodes hold which parts of a store. Each column is one part, such as a region of keys.
 
 use crate::app::state::playing::run::CurrentRun;
-use netsplit_scenario::{NodeNow, OpNow};
+use netsplit_run::{NodeNow, OpNow};
 use netsplit_sim::Cell;
-use netsplit_text::internal::SharedSort;
+use netsplit_text::SharedSort;
 use serde_json::Value;
 use yew::prelude::*;
 

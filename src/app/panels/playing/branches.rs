@@ -8,7 +8,7 @@ use crate::app::panels::widgets::controls::icon_button;
 use crate::app::state::analysis::comparison::{name_of, usual_name};
 use crate::app::state::playing::describe;
 use crate::locale::{Language, word};
-use netsplit_scenario::branches::{Branch, LONGEST_NAME};
+use netsplit_run::branches::{Branch, LONGEST_NAME};
 use netsplit_sim::Time;
 use netsplit_text::{Words, words};
 use web_sys::HtmlInputElement;

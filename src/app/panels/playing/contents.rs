@@ -2,13 +2,13 @@
 
 use crate::app::panels::widgets::items::{Items, outcome};
 use crate::app::state::playing::run::CurrentRun;
-use crate::draw::Asked;
-use crate::draw::requests::client_rows;
 use crate::locale::{Language, Words, word};
-use netsplit_scenario::{MailNow, Selection};
+use netsplit_analysis::picture::diagram::is_client;
+use netsplit_analysis::picture::{self, Request};
+use netsplit_draw::{Asked, client_rows};
+use netsplit_run::{MailNow, Selection};
 use netsplit_sim::card::{Content, Item, words};
 use netsplit_sim::{MsgName, NodeId};
-use netsplit_study::picture::{self, Request, internal::diagram::is_client};
 use yew::prelude::*;
 
 /// The truth is shown beside so many lies of a list: finding each replays events.

@@ -12,7 +12,7 @@ use crate::app::state::playing::context_actions::{self, Act};
 use crate::app::state::playing::describe;
 use crate::app::state::playing::run::CurrentRun;
 use crate::app::state::shell::command::Command;
-use netsplit_scenario::internal::is_sandbox;
+use netsplit_run::sandbox::is_sandbox;
 use netsplit_text::{Words, told, words};
 use yew::prelude::*;
 

@@ -8,10 +8,10 @@ use crate::app::panels::widgets::controls::roving;
 use crate::app::state::playing::describe;
 use crate::app::state::playing::run::CurrentRun;
 use crate::locale::word;
-use netsplit_scenario::script::printed_in;
+use netsplit_analysis::why::{Passage, passages};
+use netsplit_run::script::printed_in;
 use netsplit_sim::EventId;
 use netsplit_sim::trace::EventRow;
-use netsplit_study::why::{Passage, passages};
 use netsplit_text::Localise;
 use yew::prelude::*;
 

@@ -6,7 +6,7 @@ use crate::app::state::playing::context_actions::{self, Form};
 use crate::app::state::playing::describe;
 use crate::locale::{ErrorMessage, Language, Words, word};
 use netsplit_protocols::OpForm;
-use netsplit_scenario::Selection;
+use netsplit_run::Selection;
 
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlSelectElement};

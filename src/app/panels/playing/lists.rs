@@ -12,10 +12,10 @@ use crate::app::panels::widgets::items;
 use crate::app::state::playing::describe;
 use crate::app::state::playing::run::CurrentRun;
 use crate::locale::{Language, word};
+use netsplit_analysis::picture;
 use netsplit_protocols::label;
-use netsplit_scenario::{NodeNow, Selection};
+use netsplit_run::{NodeNow, Selection};
 use netsplit_sim::{Condition, Intervention, Prominence};
-use netsplit_study::picture;
 use yew::prelude::*;
 
 /// Longer lists are cut off.
@@ -179,7 +179,7 @@ fn mail(app: &App, run: &CurrentRun, language: Language) -> Html {
     let now = run.cursor().time;
     let count = mail.len().min(MOST_MAIL);
     let contents = Contents::of(run, language).in_flight(&mail[..count]);
-    let row = |(at, (it, content)): (usize, (&netsplit_scenario::MailNow, Html))| {
+    let row = |(at, (it, content)): (usize, (&netsplit_run::MailNow, Html))| {
         let (app, name) = (app.clone(), it.name);
         let onclick = Callback::from(move |_: MouseEvent| run::select(&app, Some(Selection::Message(name))));
         let left = describe::span(it.due.since(now));

@@ -9,7 +9,7 @@ use crate::app::state::playing::context_actions::{self, Act, ContextAction};
 use crate::app::state::playing::describe;
 use crate::app::state::shell::ui::{Inspector, Menu as At};
 use crate::locale::{Language, word};
-use netsplit_scenario::Selection;
+use netsplit_run::Selection;
 use netsplit_text::words;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;

@@ -13,11 +13,10 @@ use crate::app::state::shell::guide::Guide;
 use crate::app::state::shell::ui::Place;
 use crate::locale::word;
 use netsplit_protocols::Part;
-use netsplit_scenario::edit::Change;
-use netsplit_scenario::internal::{faults, is_sandbox};
-use netsplit_scenario::names;
-use netsplit_sim::NodeId;
-use netsplit_sim::internal::PlanPart;
+use netsplit_run::edit::Change;
+use netsplit_run::sandbox::is_sandbox;
+use netsplit_run::{faults, names};
+use netsplit_sim::{NodeId, PlanPart};
 use netsplit_text::{Words, words};
 use yew::prelude::*;
 

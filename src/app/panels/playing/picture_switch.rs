@@ -4,11 +4,11 @@ use crate::app::actions::shell::link;
 use crate::app::browser;
 use crate::app::handle::App;
 use crate::app::state::State;
-use netsplit_protocols::picture::{Body, PictureKind};
-use netsplit_sim::card::{Words, words};
-use netsplit_study::picture::internal::{
+use netsplit_analysis::picture::{
     BeforeCrashes, Clients, Logs, Partition, PictureHistory, diagram, of_kind, throughput,
 };
+use netsplit_protocols::picture::{Body, PictureKind};
+use netsplit_sim::card::{Words, words};
 use yew::prelude::*;
 
 const PICTURE: Words = words("Picture", "图");

@@ -9,12 +9,13 @@ use crate::app::panels::widgets::markdown::{inline, with_code};
 use crate::app::stage::REASONS;
 use crate::app::state::playing::describe::{self, Reason};
 use crate::app::state::playing::run::CurrentRun;
-use crate::draw::refusals::with_refusals;
 use crate::locale::{Language, word};
+use netsplit_analysis::picture;
+use netsplit_analysis::picture::diagram::is_client;
+use netsplit_draw::with_refusals;
 use netsplit_protocols::picture::PictureKind;
-use netsplit_scenario::script::design;
+use netsplit_run::script::design;
 use netsplit_sim::{EventId, NodeId};
-use netsplit_study::picture::{self, internal::diagram::is_client};
 use netsplit_text::{Words, told, words};
 use yew::prelude::*;
 

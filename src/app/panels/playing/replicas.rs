@@ -4,10 +4,10 @@ use crate::app::icons::{Icon, icon};
 use crate::app::panels::widgets::items::{Items, sign};
 use crate::app::state::playing::run::CurrentRun;
 use crate::locale::{Language, word};
-use netsplit_scenario::NodeNow;
+use netsplit_analysis::picture::{self, Column, Entry, Table};
+use netsplit_run::NodeNow;
 use netsplit_sim::card::Item;
 use netsplit_sim::{Condition, NodeId};
-use netsplit_study::picture::{self, Column, Entry, Table};
 use std::ops::Range;
 use yew::prelude::*;
 

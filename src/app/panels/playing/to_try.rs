@@ -8,7 +8,7 @@ use crate::app::panels::widgets::controls::{act, on_command};
 use crate::app::state::playing::context_actions::{self, Act, ContextAction};
 use crate::app::state::shell::command::Command;
 use crate::locale::word;
-use netsplit_scenario::internal::is_sandbox;
+use netsplit_run::sandbox::is_sandbox;
 use netsplit_sim::Intervention;
 use netsplit_text::{Words, words};
 use yew::prelude::*;

@@ -7,9 +7,8 @@ use crate::app::panels::widgets::controls::button;
 use crate::app::panels::widgets::markdown::inline;
 use crate::locale::{Language, Localise, word};
 use crate::worker::{Exploration, Extent, Scope};
-use netsplit_explore::internal::{Fixed, Growth};
-use netsplit_explore::space::MOST_NODES;
-use netsplit_scenario::internal::faults;
+use netsplit_run::faults;
+use netsplit_search::space::{Fixed, Growth, MOST_NODES};
 use netsplit_text::{Bilingual, grouped, told};
 use yew::prelude::*;
 

@@ -11,7 +11,7 @@ use crate::app::state::playing::describe;
 use crate::app::state::searches::breakpoints::{Breakpoint, Ending};
 use crate::app::state::searches::find::{FIELD, Finder, Found, moment, told};
 use crate::locale::{Language, Localise, Words, word};
-use netsplit_study::find::Pattern;
+use netsplit_analysis::find::Pattern;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
@@ -359,7 +359,7 @@ fn list(app: &App, found: &Found) -> Html {
     let state = app.state();
     let run = &state.run;
     let first = found.at.saturating_sub(LISTED / 2).min(found.matches.len().saturating_sub(LISTED));
-    let row = |(place, of): (usize, &netsplit_study::find::Match)| {
+    let row = |(place, of): (usize, &netsplit_analysis::find::Match)| {
         let onclick = {
             let app = app.clone();
             Callback::from(move |_: MouseEvent| find::show_match(&app, place))

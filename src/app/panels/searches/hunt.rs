@@ -11,10 +11,10 @@ use crate::app::state::playing::describe::span;
 use crate::app::state::searches::hunt::HuntState;
 use crate::locale::{Language, word};
 use crate::worker::FoundRun;
-use netsplit_explore::internal::RunsWithoutVerdict;
-use netsplit_explore::unreached::{Place, Unreached};
+use netsplit_analysis::flaws::FlawKind;
+use netsplit_search::hunt::RunsWithoutVerdict;
+use netsplit_search::unreached::{Place, Unreached};
 use netsplit_sim::{Bilingual, Localise, Span};
-use netsplit_study::internal::FlawKind;
 use netsplit_text::grouped;
 use yew::prelude::*;
 

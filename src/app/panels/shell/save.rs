@@ -11,7 +11,7 @@ use crate::app::state::shell::ui::Dialog;
 use crate::locale::word;
 use netsplit_exchange::ExportFormat;
 use netsplit_protocols::Words;
-use netsplit_scenario::program::named;
+use netsplit_run::program::named;
 use std::ops::Range;
 use yew::prelude::*;
 

@@ -14,8 +14,8 @@ use crate::app::stage::strip;
 use crate::app::state::shell::address::Encoded;
 use crate::app::state::shell::command::Command;
 use crate::app::state::shell::ui::Dialog;
-use crate::draw::{Palette, Surface};
 use crate::locale::word;
+use netsplit_draw::{Palette, Surface};
 use netsplit_text::{Words, words};
 use yew::prelude::*;
 

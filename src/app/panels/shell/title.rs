@@ -11,7 +11,8 @@ use crate::app::state::shell::command::Command;
 use crate::app::state::shell::guide::Guide;
 use crate::app::state::shell::ui::{Small, Text};
 use crate::locale::word;
-use netsplit_study::internal::{Address, changed_rule};
+use netsplit_teaching::address::Address;
+use netsplit_teaching::changed_rule;
 use netsplit_text::told;
 use yew::prelude::*;
 

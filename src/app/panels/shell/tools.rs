@@ -16,7 +16,7 @@ use crate::app::state::shell::command::{Command, key_name};
 use crate::app::state::shell::ui::{Place, Theme};
 use crate::locale::{ErrorMessage, word};
 use netsplit_exchange::replay::TICK;
-use netsplit_scenario::internal::is_sandbox;
+use netsplit_run::sandbox::is_sandbox;
 use netsplit_text::{Words, words};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

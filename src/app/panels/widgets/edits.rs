@@ -1,7 +1,7 @@
 //! A change of a script, as the lines that were removed and added.
 
 use crate::app::handle::App;
-use netsplit_scenario::internal::edits::Edit;
+use netsplit_run::edits::Edit;
 use netsplit_text::{Words, words};
 use yew::prelude::*;
 

@@ -3,13 +3,11 @@
 
 use crate::app::icons::{Icon, icon};
 use crate::app::state::playing::describe;
-use crate::draw::phrase::dots;
-use crate::draw::phrase::tone;
-use crate::draw::refusals::{row_with_refusals, with_refusals};
 use crate::locale::{Language, word};
+use netsplit_analysis::picture::{tone, value_text};
+use netsplit_draw::{dots, row_with_refusals, with_refusals};
 use netsplit_sim::card::{self, Content, Item, Row, RowKind, Value};
 use netsplit_sim::{NodeId, told};
-use netsplit_study::picture::value_text;
 use yew::prelude::*;
 
 /// Turns items into HTML.

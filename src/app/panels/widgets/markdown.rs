@@ -1,7 +1,7 @@
 //! Renders the Markdown that protocol pages use: headings, paragraphs, lists, tables, code, pictures, emphasis and
 //! links.
 
-use netsplit_study::lesson::internal::code_spans;
+use netsplit_teaching::lesson::code_spans;
 use yew::prelude::*;
 
 /// A block of text.

@@ -1,8 +1,8 @@
 //! Shows a state as a tree, and highlights what the latest step changed.
 
 use crate::app::panels::analysis::why::WhyButton;
+use netsplit_analysis::why::TreeStep;
 use netsplit_sim::card::{Row, RowKind};
-use netsplit_study::why::TreeStep;
 use serde_json::Value;
 use yew::prelude::*;
 

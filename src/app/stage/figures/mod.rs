@@ -3,12 +3,12 @@
 use super::run_picture::RunPicture;
 use crate::app::state::gallery::front_page;
 use crate::app::state::lessons::lesson::{LessonFile, LessonState};
-use crate::draw::surface::Recording;
-use crate::draw::{Language, Palette};
-use netsplit_scenario::{Scenario, Session};
-use netsplit_study::lesson::Bilingual;
-use netsplit_study::lesson::internal::Direction;
-use netsplit_study::lesson::internal::notes::{self, Note};
+use netsplit_draw::surface::Recording;
+use netsplit_draw::{Language, Palette};
+use netsplit_run::lesson::Bilingual;
+use netsplit_run::{Scenario, Session};
+use netsplit_teaching::lesson::notes::Note;
+use netsplit_teaching::lesson::{Direction, notes};
 use std::error::Error;
 
 /// How a figure is drawn.

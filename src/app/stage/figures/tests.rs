@@ -3,14 +3,15 @@
 //!
 //! With `NETSPLIT_FIGURES=FOLDER`, it also writes the figures there, and their flaws, to be looked at (docs/recipes.md).
 //!
-//! `src/draw/surface/` finds the unreadable texts, with the letters' widths of `src/draw/metrics/inter.rs`. A text is
+//! `crates/draw/src/surface/` finds the unreadable texts, with the letters' widths of `crates/draw/src/metrics/inter.rs`. A text is
 //! unreadable if it is cut, lies on another, or is crossed or covered.
 
 use super::*;
-use crate::draw::geometry::Point;
+use netsplit_analysis::picture::{Partition, value_text};
+use netsplit_draw::geometry::Point;
 use netsplit_protocols::picture::PictureKind;
-use netsplit_study::lesson::{self, Piece, pieces, plain};
-use netsplit_study::picture::{internal::Partition, value_text};
+use netsplit_teaching::lesson;
+use netsplit_teaching::lesson::{Piece, pieces, plain};
 use std::path::{Path, PathBuf};
 
 /// The figure's size in windows of 1366x650 and 390x844. A lesson's words take more of a phone than a note's do.
@@ -151,7 +152,7 @@ fn the_figure_of_every_note_can_be_read_and_has_what_the_note_marks() {
 #[test]
 fn the_figures_that_were_made_for_the_readings_can_be_read_and_have_what_their_notes_mark() {
     let mut found = Vec::new();
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../crates/study/course/figures");
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../crates/teaching/course/figures");
     for path in std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()) {
         let file = notes::read(&std::fs::read_to_string(&path).unwrap(), None).unwrap();
         let name = format!("figures/{}", path.file_stem().unwrap().display());

@@ -2,13 +2,12 @@
 //! between the two.
 
 use crate::app::state::playing::run::CurrentRun;
-use crate::draw::Contrast;
 use crate::locale::{Language, word};
-use netsplit_scenario::branches::Branch;
-use netsplit_scenario::{Cursor, Problem, Selection, Session, Unplayable};
+use netsplit_analysis::compare::{ComparedRequest, Comparison, Side, compare_requests};
+use netsplit_draw::Contrast;
+use netsplit_run::branches::Branch;
+use netsplit_run::{Cursor, Problem, Selection, Session, Unplayable};
 use netsplit_sim::{EventId, NodeId, Trace};
-use netsplit_study::compare::{Comparison, Side};
-use netsplit_study::internal::{ComparedRequest, compare_requests};
 
 /// So many events at most are played at a time to bring one run as far as the other.
 pub(crate) const MOST: u32 = 50_000;
@@ -230,7 +229,7 @@ pub(crate) fn name_of_number(run: &CurrentRun, number: u32, language: Language) 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use netsplit_scenario::file;
+    use netsplit_run::file;
     use netsplit_sim::{Intervention, Time};
 
     /// A run in which a node crashed in the past, beside the one in which it did not.

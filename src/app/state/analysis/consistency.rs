@@ -3,12 +3,12 @@
 
 use crate::app::browser::worker_client::{WorkerClient, WorkerMessage};
 use crate::app::state::playing::run::CurrentRun;
-use crate::draw::{Asked, Shown};
 use crate::worker::Task;
-use netsplit_check::verdict::{Level, Verdict};
-use netsplit_scenario::verdicts::{Judged, as_judged, judge_by};
-use netsplit_scenario::{JUDGED_WITHIN, Session};
-use netsplit_study::flaws::binding_promise;
+use netsplit_analysis::flaws::binding_promise;
+use netsplit_draw::{Asked, Shown};
+use netsplit_histories::verdict::{Level, Verdict};
+use netsplit_run::verdicts::{Judged, as_judged, judge_by};
+use netsplit_run::{JUDGED_WITHIN, Session};
 
 /// While a run plays, the history is read this often, in milliseconds.
 const READ: f64 = 150.0;

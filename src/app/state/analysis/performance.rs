@@ -3,12 +3,12 @@
 
 use crate::app::browser;
 use crate::app::state::playing::run::CurrentRun;
-use netsplit_scenario::{Session, Unplayable};
+use netsplit_analysis::performance::chart::Shown;
+use netsplit_analysis::performance::ledger::Ledger;
+use netsplit_analysis::performance::{LIMIT, Performance, measure, measure_by};
+use netsplit_analysis::vary::Variation;
+use netsplit_run::{Session, Unplayable};
 use netsplit_sim::{Span, Time};
-use netsplit_study::performance::chart::Shown;
-use netsplit_study::performance::ledger::Ledger;
-use netsplit_study::performance::{LIMIT, Performance, measure, measure_by};
-use netsplit_study::vary::Variation;
 use netsplit_text::Bilingual;
 use std::rc::Rc;
 

@@ -3,9 +3,10 @@
 
 use super::consistency::ConsistencyState;
 use crate::app::state::playing::run::CurrentRun;
-use netsplit_check::verdict::Budget;
-use netsplit_scenario::Cursor;
-use netsplit_study::internal::{Breach, Conclusion, breaches};
+use netsplit_analysis::Conclusion;
+use netsplit_analysis::assumptions::{Breach, breaches};
+use netsplit_histories::verdict::Budget;
+use netsplit_run::Cursor;
 use std::cell::RefCell;
 
 /// A history of up to so many requests is judged in the frame in which it grows. A worker may take a second to start.

@@ -2,7 +2,7 @@
 //! Lines count from 1.
 
 use crate::app::state::State;
-use netsplit_scenario::program::internal::HandlerKind;
+use netsplit_program::HandlerKind;
 use netsplit_sim::trace::What;
 use netsplit_sim::{EventId, NodeId};
 use std::ops::RangeInclusive;

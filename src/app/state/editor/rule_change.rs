@@ -1,8 +1,9 @@
 //! How the editor's text differs from the protocol whose rules the reader changes.
 
-use netsplit_scenario::Scenario;
-use netsplit_scenario::internal::edits::{Edit, edits};
-use netsplit_study::internal::changed_rule::{self, Changed};
+use netsplit_run::Scenario;
+use netsplit_run::edits::{Edit, edits};
+use netsplit_script::{Changed, appendix_line};
+use netsplit_teaching::changed_rule;
 
 pub(crate) struct RuleChange {
     /// The scenario with the unchanged script.
@@ -39,7 +40,7 @@ impl RuleChange {
         self.changed = Changed::between(self.original_script(), text);
         // A fold must not hide an edit.
         let is_below_edits = |line: &u32| self.edits.iter().all(|edit| edit.line + edit.now.len() as u32 <= *line);
-        self.appendix_line = changed_rule::appendix_line(text).filter(is_below_edits);
+        self.appendix_line = appendix_line(text).filter(is_below_edits);
         self.is_asked = false;
     }
 }

@@ -1,8 +1,8 @@
 //! The code that ran in the events of a program's run, as a worker has reported it.
 
 use crate::worker::Goal;
-use netsplit_scenario::Session;
-use netsplit_scenario::program::internal::EventCode;
+use netsplit_program::EventCode;
+use netsplit_run::Session;
 use netsplit_sim::EventId;
 use std::collections::BTreeMap;
 

@@ -1,6 +1,6 @@
 //! What an editor shows besides its text. The other side is `www/editor/settings.d.ts`.
 
-use netsplit_scenario::internal::edits::Edit;
+use netsplit_run::edits::Edit;
 use serde::Serialize;
 use std::ops::{Range, RangeInclusive};
 

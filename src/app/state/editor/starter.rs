@@ -2,8 +2,8 @@
 //!
 //! That scenario was written for its own script. Its title, its faults and its expectations say nothing about another design.
 
-use netsplit_scenario::script::{levels, with_other_script};
-use netsplit_scenario::{Prose, Scenario, Unplayable, gallery};
+use netsplit_run::script::{levels, with_other_script};
+use netsplit_run::{Prose, Scenario, Unplayable, gallery};
 use netsplit_text::{Words, words};
 use std::collections::BTreeSet;
 

@@ -2,13 +2,13 @@
 //! JavaScript a worker finds them.
 
 use crate::app::state::State;
-use netsplit_scenario::Recorded;
-use netsplit_scenario::program::internal::EventCode;
-use netsplit_script::script::internal::{Output, flow, running_design};
+use netsplit_analysis::why::{TreeStep, last_change, part_at, variables_after};
+use netsplit_program::EventCode;
+use netsplit_run::Recorded;
+use netsplit_script::script::running_design;
+use netsplit_script::{Output, flow};
 use netsplit_sim::trace::What;
 use netsplit_sim::{EventId, InterventionKind, NodeId};
-use netsplit_study::internal::{self as study, part_at};
-use netsplit_study::why::TreeStep;
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
 
@@ -41,7 +41,7 @@ impl Variables {
             }
             (of_javascript(state, event)?, of_javascript(state, row.before))
         } else {
-            (study::variables_after(session, node, event.0 + 1)?, study::variables_after(session, node, event.0))
+            (variables_after(session, node, event.0 + 1)?, variables_after(session, node, event.0))
         };
         Some(Variables { event, node, now: now.into(), before: before.map(Value::Object) })
     }
@@ -55,7 +55,7 @@ impl Variables {
     pub fn earlier_change(&self, state: &State, path: &[TreeStep]) -> Option<EventId> {
         let session = state.run.session();
         if !state.editor.is_javascript {
-            return study::last_change(session, self.node, path, self.event.0);
+            return last_change(session, self.node, path, self.event.0);
         }
         let [TreeStep::Key(name), rest @ ..] = path else { return None };
         let mut later: Option<(EventId, Value)> = None;
@@ -120,5 +120,5 @@ pub(crate) fn sender_of(state: &State, event: EventId) -> Option<EventId> {
         sender = row.cause;
     }
     let part = state.run.about().parts.get(*parts.get(trace.event(sender)?.somewhere()?.index())?)?;
-    (!state.editor.is_javascript || part.name != netsplit_scenario::program::CLIENT).then_some(sender)
+    (!state.editor.is_javascript || part.name != netsplit_program::CLIENT).then_some(sender)
 }

@@ -2,9 +2,9 @@
 
 use crate::app::state::State;
 use crate::app::state::playing::run::CurrentRun;
-use netsplit_scenario::{Scenario, file, gallery};
+use netsplit_analysis::{BugRule, bug_rules};
+use netsplit_run::{Scenario, file, gallery};
 use netsplit_sim::{NodeId, Span, Time};
-use netsplit_study::internal::{BugRule, bug_rules};
 
 /// By then the servers have a leader and three writes, and the fourth is on its way.
 const OPENS_AFTER: Span = Span::millis(648);
@@ -58,9 +58,9 @@ impl Progress {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::draw::phrase::first_value;
-    use netsplit_study::internal::best_scenarios;
-    use netsplit_study::picture;
+    use netsplit_analysis::picture;
+    use netsplit_protocols::picture::first_value;
+    use netsplit_teaching::best_scenarios;
 
     #[test]
     fn it_begins_with_a_leader_and_a_value_on_its_way() {

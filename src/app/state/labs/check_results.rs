@@ -4,8 +4,8 @@
 //! they do not depend on the number of workers.
 
 use crate::worker::{BatchResult, Graded};
-use netsplit_explore::grade::Failure;
-use netsplit_scenario::internal::lab::{Cost, Costs};
+use netsplit_run::lab::{Cost, Costs};
+use netsplit_search::grade::Failure;
 use std::collections::{BTreeMap, VecDeque};
 use std::ops::Range;
 

@@ -6,9 +6,9 @@
 use super::origin::Origin;
 use super::sites;
 use crate::app::state::editor::code::key_of;
-use netsplit_scenario::internal::lab::{LabFile, SiteLab};
-use netsplit_scenario::{Scenario, exercise_digest, gallery};
-use netsplit_study::internal::SitePath;
+use netsplit_run::lab::{LabFile, SiteLab};
+use netsplit_run::{Scenario, exercise_digest, gallery};
+use netsplit_teaching::address::SitePath;
 
 /// One version of an exercise or a lab.
 #[derive(Clone, Default, PartialEq, Debug)]

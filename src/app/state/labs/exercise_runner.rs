@@ -11,11 +11,10 @@ use crate::app::state::editor::code::{EditorState, key_of};
 use crate::app::state::editor::drafts::{Drafts, Owner};
 use crate::app::state::editor::program::most_workers;
 use crate::worker::{GradeTask, WorkerError};
-use netsplit_explore::grade::{Exercise, Failure};
-use netsplit_explore::internal::{Answer, Assignment};
-use netsplit_scenario::Scenario;
-use netsplit_scenario::internal::lab::{self, Cost, LabFile};
-use netsplit_study::internal::SitePath;
+use netsplit_run::lab::{Cost, LabFile};
+use netsplit_run::{Scenario, lab};
+use netsplit_search::grade::{Answer, Assignment, Exercise, Failure};
+use netsplit_teaching::address::SitePath;
 use netsplit_text::Bilingual;
 
 /// An exercise, and the user's progress in it.

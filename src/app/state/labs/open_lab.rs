@@ -4,9 +4,9 @@ use crate::app::browser::load::Load;
 use crate::app::browser::site_files;
 use crate::app::state::editor::code::key_of;
 use crate::locale::ErrorMessage;
-use netsplit_scenario::Scenario;
-use netsplit_scenario::internal::lab::{self, LabFile, Origin, SiteLab};
-use netsplit_study::internal::{Address, SitePath};
+use netsplit_run::lab::{LabFile, Origin, SiteLab};
+use netsplit_run::{Scenario, lab};
+use netsplit_teaching::address::{Address, SitePath};
 use netsplit_text::told;
 
 type Loaded = Result<LabFile, ErrorMessage>;

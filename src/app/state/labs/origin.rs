@@ -6,7 +6,7 @@
 //! That only informs an honest reader. A grade comes from the command, which takes nothing but the solution from a
 //! link.
 
-use netsplit_explore::grade::{Difference, Exercise};
+use netsplit_search::grade::{Difference, Exercise};
 
 /// How the open exercise stands to its original.
 #[derive(Clone, Default, PartialEq, Debug)]

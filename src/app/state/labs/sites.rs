@@ -9,7 +9,7 @@
 use super::merge::{Merge, merged};
 use crate::app::browser::{self, releases, site_cache};
 use crate::app::state::lessons::progress_keys::{COURSE, ENTERED, HAS_LEFT, OPENED, PLACE, SHOWN, TAKEN, is_built_in};
-use netsplit_study::internal::SitePath;
+use netsplit_teaching::address::SitePath;
 use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
 

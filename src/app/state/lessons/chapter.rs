@@ -1,7 +1,7 @@
 //! The reading that is open. The current run is the figure of its open part.
 
-use netsplit_scenario::internal::chapter::Reading;
-use netsplit_study::internal::course::Chapter;
+use netsplit_run::chapter::Reading;
+use netsplit_teaching::course::Chapter;
 
 pub(crate) struct OpenChapter {
     pub chapter: &'static Chapter,

@@ -2,11 +2,11 @@
 
 use super::lesson::LessonState;
 use crate::app::browser::RunStorage;
-use netsplit_scenario::Session;
+use netsplit_run::Session;
+use netsplit_run::lesson::Aids;
 use netsplit_sim::NodeId;
-use netsplit_study::internal::Address;
-use netsplit_study::lesson::Aids;
-use netsplit_study::lesson::internal::Direction;
+use netsplit_teaching::address::Address;
+use netsplit_teaching::lesson::Direction;
 use netsplit_text::Bilingual;
 use serde::{Deserialize, Serialize};
 

@@ -4,9 +4,9 @@ use super::lesson::Task;
 use crate::app::icons::Icon;
 use crate::app::state::State;
 use crate::app::state::playing::context_actions::{Act, ContextAction, asked};
-use netsplit_scenario::{Selection, Tree};
+use netsplit_run::{Selection, Tree};
 use netsplit_sim::Intervention;
-use netsplit_study::lesson;
+use netsplit_teaching::lesson;
 
 /// What the step asks for, if it waits for that. Where any node of a role will do, it is done to the one that was clicked.
 pub(crate) fn awaited(state: &State, clicked: Selection) -> Option<ContextAction> {

@@ -3,8 +3,9 @@
 use crate::app::state::playing::describe;
 use crate::app::state::playing::run::CurrentRun;
 use crate::locale::Language;
+use netsplit_run::notes::{LONGEST_NOTE, MOST_NOTES};
 use netsplit_sim::NodeId;
-use netsplit_study::lesson::internal::notes::{Draft, LONGEST_NOTE, MOST_NOTES, OwnNotes};
+use netsplit_teaching::lesson::{Draft, OwnNotes};
 use netsplit_text::told;
 
 /// What stands in the form.

@@ -3,8 +3,8 @@
 use super::progress;
 use crate::app::state::labs::sites;
 use netsplit_sim::digest::digest;
-use netsplit_study::internal::Address;
-use netsplit_study::lesson::Lesson;
+use netsplit_teaching::address::Address;
+use netsplit_teaching::lesson::Lesson;
 
 /// A list of marks for each lesson. It only grows and the best mark counts, so two lists merge without loss.
 const MARKS: &str = "predictions";

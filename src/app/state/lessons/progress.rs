@@ -3,7 +3,7 @@
 use super::progress_keys::{COURSE, ENTERED, HAS_LEFT, OPENED, PLACE, SHOWN, TAKEN, entry, is_built_in};
 use crate::app::browser;
 use crate::app::state::labs::sites;
-use netsplit_study::internal::{Address, SitePath};
+use netsplit_teaching::address::{Address, SitePath};
 
 fn lists(words: Option<String>, word: &str) -> bool {
     words.is_some_and(|words| words.split(' ').any(|known| known == word))

@@ -1,8 +1,9 @@
 //! The keys under which progress is stored, and the words by which its lists name items.
 
-use netsplit_scenario::link::lesson::PREFIX;
+use netsplit_run::link::lesson::PREFIX;
 use netsplit_sim::digest::digest;
-use netsplit_study::internal::{Address, course};
+use netsplit_teaching::address::Address;
+use netsplit_teaching::course;
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 

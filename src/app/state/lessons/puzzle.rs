@@ -5,10 +5,12 @@
 
 use super::progress;
 use crate::app::state::labs::sites;
-use netsplit_scenario::Session;
-use netsplit_study::internal::Address;
-use netsplit_study::lesson::Bilingual;
-use netsplit_study::lesson::internal::puzzle::{self, Effect, Hint, Puzzle, PuzzleVerdict};
+use netsplit_run::Session;
+use netsplit_run::lesson::Bilingual;
+use netsplit_run::puzzle::{Effect, Puzzle};
+use netsplit_teaching::address::Address;
+use netsplit_teaching::lesson::puzzle;
+use netsplit_teaching::lesson::puzzle::{Hint, PuzzleVerdict};
 
 /// For each puzzle, the hashes of the latest positions that were reached with hints, and how many of them are kept.
 const HINTED: &str = "hinted";

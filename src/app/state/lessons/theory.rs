@@ -3,10 +3,9 @@
 use crate::app::browser;
 use crate::app::state::playing::run::{LONGEST_FRAME, NORMAL, SPEEDS};
 use crate::app::state::shell::command::Command;
-use netsplit_scenario::{Session, Unplayable};
+use netsplit_run::{Session, Unplayable};
 use netsplit_sim::{NodeId, Span, Time};
-use netsplit_study::internal::request_times;
-use netsplit_study::theory::{Count, Game, Page};
+use netsplit_teaching::theory::{Count, Game, Page, request_times};
 
 /// A frame's budget for playing, in milliseconds; drawing needs the rest.
 const BUDGET: f64 = 6.0;

@@ -1,7 +1,7 @@
 //! What a teacher has chosen for a worksheet. The browser keeps it, so a reload gives the same problems.
 
 use crate::app::browser;
-use netsplit_study::internal::practice::{KINDS, Kind, Size};
+use netsplit_teaching::practice::{KINDS, Kind, Size};
 
 /// A sheet has at most so many problems, and so many of one kind.
 pub(crate) const MOST: usize = 60;

@@ -6,19 +6,17 @@ use super::run::CurrentRun;
 use crate::app::icons::Icon;
 use crate::app::state::shell::command::Command;
 use crate::locale::{ErrorMessage, Language, Words, word};
+use netsplit_analysis::picture::server_count;
 use netsplit_protocols::{FieldKind, OpForm, words};
-use netsplit_query::words::Misspelt;
-use netsplit_scenario::edit::Change;
-use netsplit_scenario::internal::faults::{self, Fault};
-use netsplit_scenario::{Problem, Selection, Tree, form};
-use netsplit_sim::internal::Decoded;
+use netsplit_run::edit::Change;
+use netsplit_run::faults::Fault;
+use netsplit_run::{Problem, Selection, Tree, faults, form};
 use netsplit_sim::time::NotASpan;
-use netsplit_sim::{Condition, Intervention, Manner, MsgName, NodeId, Prominence, Ratio, Span, Target};
-use netsplit_study::internal::best_scenarios;
-use netsplit_study::lesson;
-use netsplit_study::picture::internal::server_count;
+use netsplit_sim::{Condition, Decoded, Intervention, Manner, MsgName, NodeId, Prominence, Ratio, Span, Target};
+use netsplit_teaching::{best_scenarios, lesson};
 use netsplit_text::Bilingual;
 use netsplit_text::told;
+use netsplit_text::words::Misspelt;
 
 /// An action on a node, a message or a link.
 #[derive(Clone, PartialEq, Debug)]
@@ -352,7 +350,7 @@ fn command(command: Command, icon: Icon, language: Language) -> ContextAction {
 pub(crate) fn next_scenario(run: &CurrentRun, language: Language) -> Option<ContextAction> {
     let here = &run.notes_file().map_or(run.session().scenario(), |file| &file.scenario).name;
     let next = match run.notes_file().and_then(|file| file.next.as_ref()) {
-        Some(named) => netsplit_scenario::gallery::find(named)?,
+        Some(named) => netsplit_run::gallery::find(named)?,
         None => best_scenarios::after(here)?.scenario().ok()?,
     };
     let label = language.pick(word::next_scenario(describe::title(&next, language)));
@@ -366,9 +364,8 @@ fn has_role(run: &CurrentRun, node: NodeId) -> bool {
 
 fn crash(run: &CurrentRun, leader: Option<NodeId>, language: Language) -> Option<ContextAction> {
     let nodes = run.session().nodes();
-    let inside = |node: &&netsplit_scenario::NodeNow| {
-        node.face.as_ref().is_some_and(|face| face.prominence != Prominence::Outside)
-    };
+    let inside =
+        |node: &&netsplit_run::NodeNow| node.face.as_ref().is_some_and(|face| face.prominence != Prominence::Outside);
     // The first thing to try should not break what the protocol assumes.
     let tolerance = run.session().scenario().tolerates();
     let node = leader.or_else(|| Some(nodes.iter().filter(inside).min_by_key(|it| !tolerance.may_fail(it.id))?.id))?;

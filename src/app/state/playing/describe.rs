@@ -1,20 +1,21 @@
 //! Describes events, messages and times in the user's language.
 
 use super::run::CurrentRun;
-use crate::draw::spacetime::Topic;
 use crate::locale::{Language, Localise, word};
+use netsplit_analysis::picture;
+use netsplit_analysis::picture::diagram::is_client;
+use netsplit_analysis::why::{deciding_conditions, fault_in_words, moments_of_event};
+use netsplit_analysis::{narrate, variant_name};
+use netsplit_draw::spacetime::Topic;
 use netsplit_exchange::replay::TICK;
+use netsplit_program::WAKE_TIMER;
 use netsplit_protocols::about::{REFUSALS, UNSUPPORTED};
-use netsplit_protocols::internal::told_line;
+use netsplit_protocols::told_line;
 use netsplit_protocols::{Line, label};
-use netsplit_scenario::program::internal::WAKE_TIMER;
-use netsplit_scenario::{Scenario, form};
+use netsplit_run::{Scenario, form};
 use netsplit_sim::trace::{EventRow, What};
 use netsplit_sim::{Bilingual, EventId, InterventionKind, Manner, MsgName, NodeId, Span, Time};
-use netsplit_study::internal::{deciding_conditions, moments_of_event, narrate, variant_name};
-use netsplit_study::lesson::internal::Direction;
-use netsplit_study::picture::{self, internal::diagram::is_client};
-use netsplit_study::why::fault_in_words;
+use netsplit_teaching::lesson::Direction;
 use netsplit_text::told;
 
 /// While the run plays, the weightiest event of this many wall milliseconds is told: faster, and nobody could read it.

@@ -2,7 +2,7 @@
 
 use crate::app::browser::RunStorage;
 use crate::app::state::shell::address::Encoded;
-use netsplit_scenario::{Link, Scenario, link};
+use netsplit_run::{Link, Scenario, link};
 use netsplit_sim::NodeId;
 use serde::{Deserialize, Serialize};
 

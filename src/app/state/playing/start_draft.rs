@@ -1,8 +1,8 @@
 //! What stands in the table of a sandbox's start while somebody types, or a cell is wrong.
 
 use crate::app::browser::RunStorage;
-use netsplit_scenario::Scenario;
-use netsplit_scenario::internal::start_table::{StartTable, WrongCell, edited, start_of};
+use netsplit_run::Scenario;
+use netsplit_run::start_table::{StartTable, WrongCell, edited, start_of};
 use netsplit_sim::NodeId;
 
 /// Its name in the tab's storage.

@@ -3,7 +3,7 @@
 use super::describe;
 use super::run::CurrentRun;
 use crate::locale::Language;
-use netsplit_scenario::internal::timers;
+use netsplit_run::timers;
 use netsplit_sim::NodeId;
 use netsplit_text::told;
 

@@ -5,10 +5,10 @@
 use crate::app::browser::worker_client::{WorkerClient, WorkerMessage};
 use crate::app::state::playing::run::CurrentRun;
 use crate::worker::{BugTask, FindNews, WorkerError};
-use netsplit_explore::internal::BugReport;
-use netsplit_scenario::Scenario;
-use netsplit_scenario::link::decode;
-use netsplit_study::internal::BugRule;
+use netsplit_analysis::BugRule;
+use netsplit_run::Scenario;
+use netsplit_run::link::decode;
+use netsplit_search::hunt::BugReport;
 
 /// The panel shows the progress this often, in milliseconds. Rendering takes a core from the search.
 const PROGRESS_EVERY: f64 = 150.0;

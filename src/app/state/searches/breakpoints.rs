@@ -1,10 +1,10 @@
 //! Conditions that stop a run. A breakpoint stops it at every match. A pursuit goes once to the next or the previous
 //! match.
 
-use netsplit_scenario::Session;
-use netsplit_scenario::lesson::Step;
+use netsplit_analysis::find::{Names, Pursued, Pursuit, Query, Watch, Way, sight};
+use netsplit_run::Session;
+use netsplit_run::lesson::Step;
 use netsplit_sim::{EventId, Span, Time};
-use netsplit_study::find::{Names, Pursued, Pursuit, Query, Watch, Way, sight};
 
 /// Between two looks at the clock, this many events are gone through.
 const PORTION: u32 = 256;

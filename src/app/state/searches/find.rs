@@ -1,9 +1,9 @@
 //! The state of the Find panel: the condition being typed, and a message pattern with its matches.
 
 use crate::app::state::playing::run::CurrentRun;
-use crate::draw::Lit;
+use netsplit_analysis::find::{Lexicon, Match, Mistake, Names, Pattern, Query, pattern};
+use netsplit_draw::Lit;
 use netsplit_sim::Time;
-use netsplit_study::find::{Lexicon, Match, Mistake, Names, Pattern, Query, pattern};
 
 /// The field for conditions in the page.
 pub(crate) const FIELD: &str = "find-condition";

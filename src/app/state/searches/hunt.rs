@@ -6,15 +6,15 @@ use crate::app::browser::worker_pool::WorkerPool;
 use crate::app::state::editor::program;
 use crate::app::state::playing::run::CurrentRun;
 use crate::worker::{Exploration, FoundRun, Limits, Task, WorkerError};
-use netsplit_explore::hunt::{FaultBudget, PointCoverage};
-use netsplit_explore::internal::{
-    IdleWarning, NeverRepeated, NotGreen, RunsWithoutVerdict, idle_warnings, runs_without_verdict, why_not_green,
+use netsplit_run::{Cursor, Link, Scenario, Tree, file};
+use netsplit_script::IdleWarning;
+use netsplit_search::hunt::{
+    FaultBudget, NeverRepeated, NotGreen, PointCoverage, RunsWithoutVerdict, runs_without_verdict, why_not_green,
 };
-use netsplit_explore::unreached::Unreached;
-use netsplit_scenario::link::Link;
-use netsplit_scenario::{Cursor, Scenario, Tree, file};
+use netsplit_search::idle_warnings;
+use netsplit_search::sweep::hand_back;
+use netsplit_search::unreached::Unreached;
 use netsplit_sim::intervention::{Planned, in_order};
-use netsplit_study::internal::hand_back;
 
 /// The state of a hunt or an exploration, and its findings.
 #[derive(Default)]
@@ -113,7 +113,7 @@ impl HuntState {
         let scenario = self.begin(run);
         (self.condition, self.explores) = (condition.clone(), false);
         let only = self.budget.map(|budget| budget.to_string());
-        let nodes = netsplit_scenario::program::test_of(run.session().scenario()).map(|test| test.nodes);
+        let nodes = netsplit_run::program::test_of(run.session().scenario()).map(|test| test.nodes);
         self.pool = WorkerPool::at_most(program::most_workers(nodes), |part, of| {
             let (scenario, condition) = (scenario.clone(), condition.clone());
             Task::Hunt { scenario, condition, part, of, only: only.clone(), branches: true, runs: None }

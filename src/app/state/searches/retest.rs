@@ -6,8 +6,8 @@
 use crate::app::browser::worker_client::{WorkerClient, WorkerMessage};
 use crate::app::state::editor::code::EditorState;
 use crate::worker::{RetestAnswer, RetestNews, RetestStage, RetestTask, RetestVerdict, WorkerError};
-use netsplit_explore::internal::retest::USUAL_WORK;
-use netsplit_scenario::{Scenario, Tree};
+use netsplit_run::{Scenario, Tree};
+use netsplit_search::retest::USUAL_WORK;
 use netsplit_sim::Planned;
 use netsplit_text::{Bilingual, Localise};
 

@@ -5,11 +5,11 @@
 use crate::app::browser;
 use crate::app::browser::worker_client::{WorkerClient, WorkerMessage};
 use crate::worker::{FindNews, FindTask, WorkerError};
-use netsplit_explore::internal::change::ChangeProgress;
-use netsplit_explore::internal::why_change_is_unknown;
-use netsplit_explore::unreached::Unreached;
-use netsplit_scenario::Scenario;
-use netsplit_scenario::internal::edits::edits;
+use netsplit_run::Scenario;
+use netsplit_run::edits::edits;
+use netsplit_search::hunt::change::ChangeProgress;
+use netsplit_search::unreached::Unreached;
+use netsplit_search::why_change_is_unknown;
 use netsplit_text::{Bilingual, grouped, told};
 
 /// More workers than this are never started.

@@ -5,11 +5,11 @@ use super::history_entry::{self, HistoryEntry};
 use crate::app::browser::load::Load;
 use crate::app::browser::{self, panic_report, releases};
 use crate::app::state::playing::run::CurrentRun;
-use netsplit_scenario::Tree;
-use netsplit_scenario::branches::Branches;
-use netsplit_scenario::link::{self, Excess, Link, LinkError, View};
+use netsplit_run::branches::Branches;
+use netsplit_run::link::{Excess, LinkError};
+use netsplit_run::{Link, Tree, View, link};
 use netsplit_sim::{Intervention, Moment, Planned};
-use netsplit_study::internal::{Address, AddressError};
+use netsplit_teaching::address::{Address, AddressError};
 use std::collections::BTreeMap;
 use web_sys::Url;
 

@@ -5,7 +5,7 @@
 
 use crate::app::browser;
 use crate::app::state::State;
-use netsplit_scenario::internal::is_sandbox;
+use netsplit_run::sandbox::is_sandbox;
 
 /// The id of the button that leads on.
 pub(crate) const LEAD: &str = "lead";

@@ -3,9 +3,8 @@
 use super::ui::Theme;
 use crate::app::browser;
 use crate::app::state::playing::run::CurrentRun;
-use crate::draw::{Axis, Showing};
-use netsplit_scenario::Session;
-use netsplit_scenario::internal::Capabilities;
+use netsplit_draw::{Axis, Showing};
+use netsplit_run::{Capabilities, Session};
 
 /// How a diagram of a run is shown at first: as the last one was, but that the times of a log are made up.
 pub(crate) fn showing(session: &dyn Session) -> Showing {

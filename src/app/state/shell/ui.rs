@@ -6,8 +6,8 @@ use crate::app::state::editor::code::FIELD;
 use crate::app::state::gallery::logs::Import;
 use crate::app::state::playing::context_actions::Form;
 use crate::locale::{ErrorMessage, Language};
-use netsplit_scenario::Selection;
-use netsplit_study::internal::List;
+use netsplit_run::Selection;
+use netsplit_teaching::address::List;
 
 /// How long a passing remark stands, in milliseconds.
 const REMARK: f64 = 4000.0;

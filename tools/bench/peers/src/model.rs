@@ -1,7 +1,7 @@
 //! Wraps a protocol's processes as a `stateright` model. It follows the rules of our own exploration
 //! (docs/searching.md): the same actions, the same pruning and the same state equality.
 
-use netsplit_explore::space::Bounds;
+use netsplit_search::space::Bounds;
 use netsplit_sim::digest::StateHasher;
 use netsplit_sim::{Choose, Cx, Effect, Input, NodeId, OpId, Process, Protocol, Time};
 use stateright::{Checker, Model, Property};

@@ -1,10 +1,10 @@
 //! Measures branches of a long run: their memory, and the time to create, switch and compare them.
 
+use netsplit_analysis::compare::Comparison;
 use netsplit_bench::{Row, table};
-use netsplit_scenario::branches::Branches;
-use netsplit_scenario::{Session, gallery, open};
+use netsplit_run::branches::Branches;
+use netsplit_run::{Session, gallery, open};
 use netsplit_sim::{Intervention, NodeId, Target, Time};
-use netsplit_study::compare::Comparison;
 use std::time::Instant;
 
 const EVENTS: u32 = 100_000;

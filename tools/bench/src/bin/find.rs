@@ -1,10 +1,10 @@
 //! Measures searches in a run of 100,000 events: conditions forward and backward, message patterns, and the cost of
 //! breakpoints during play.
 
+use netsplit_analysis::find::{Lexicon, Pattern, Pursued, Pursuit, Query, Watch, Way, matches, pattern, sight};
 use netsplit_bench::{Row, table};
-use netsplit_scenario::{Session, gallery, open};
+use netsplit_run::{Session, gallery, open};
 use netsplit_sim::Time;
-use netsplit_study::find::{Lexicon, Pattern, Pursued, Pursuit, Query, Watch, Way, matches, pattern, sight};
 use std::time::Instant;
 
 const EVENTS: u32 = 100_000;
@@ -54,7 +54,7 @@ fn main() {
 }
 
 /// Plays event by event, as the page does when there are break points.
-fn play(scenario: netsplit_scenario::Scenario, query: Option<Query>) {
+fn play(scenario: netsplit_run::Scenario, query: Option<Query>) {
     let mut session = open(scenario).expect("it has been played");
     let mut watch = query.map(Watch::new);
     while session.cursor().events < EVENTS / 5 {

@@ -1,7 +1,7 @@
 //! Measures events per second of scripted protocols, with the complete trace and the run's hash.
 
 use netsplit_bench::{Row, median_of, table};
-use netsplit_scenario::{Progress, gallery, open};
+use netsplit_run::{Progress, gallery, open};
 use netsplit_sim::{Span, Time};
 
 /// What is played: heartbeats and votes, and a store whose clients never rest.

@@ -1,11 +1,11 @@
 //! Measures the isolation checker on long transaction histories, and the causal consistency checker on store histories.
 
 use netsplit_bench::{Rates, rates_of, table};
-use netsplit_check::Operation;
-use netsplit_check::causal::{self, StoreOperation};
-use netsplit_check::kv::{Input, Output};
-use netsplit_check::transactions::{Isolation, Micro, Status, Transaction, judge, list, register};
-use netsplit_check::verdict::{Budget, Verdict};
+use netsplit_histories::Operation;
+use netsplit_histories::causal::{self, StoreOperation};
+use netsplit_histories::kv::{Input, Output};
+use netsplit_histories::transactions::{Isolation, Micro, Status, Transaction, judge, list, register};
+use netsplit_histories::verdict::{Budget, Verdict};
 use std::collections::BTreeMap;
 
 const TRANSACTIONS: u32 = 100_000;

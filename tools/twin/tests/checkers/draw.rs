@@ -2,7 +2,7 @@
 //! what they have been told.
 
 use super::specs::{Asks, Keyed, Spec};
-use netsplit_check::{KeyedOperation, Model, Operation};
+use netsplit_histories::{KeyedOperation, Model, Operation};
 use netsplit_sim::{Dice, Seed};
 use stateright::semantics::SequentialSpec;
 

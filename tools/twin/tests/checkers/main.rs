@@ -12,10 +12,10 @@ mod specs;
 mod twins;
 
 use draw::{Plan, draw};
-use netsplit_check::models::{counter::Counter, kv, lock::Lock, queue::Queue, set::Set};
-use netsplit_check::order::{Order, decide};
-use netsplit_check::verdict::{Budget, Verdict};
-use netsplit_check::{KeyedOperation, Model};
+use netsplit_histories::models::{counter::Counter, kv, lock::Lock, queue::Queue, set::Set};
+use netsplit_histories::order::{Order, decide};
+use netsplit_histories::verdict::{Budget, Verdict};
+use netsplit_histories::{KeyedOperation, Model};
 use specs::{Asks, Ours, Spec};
 use twins::{porcupine, stateright};
 

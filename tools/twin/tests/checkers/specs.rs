@@ -1,7 +1,7 @@
 //! What the objects do, in the words of the twins: an object is told what is asked, and says what is answered.
 
-use netsplit_check::Model;
-use netsplit_check::models::{counter, kv, lock, queue, set};
+use netsplit_histories::Model;
+use netsplit_histories::models::{counter, kv, lock, queue, set};
 use stateright::semantics::SequentialSpec;
 use stateright::semantics::register::{Register, RegisterOp, RegisterRet};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};

@@ -1,8 +1,8 @@
 //! The twins, asked.
 
 use super::specs::{Keyed, Ours, Spec};
-use netsplit_check::KeyedOperation;
-use netsplit_check::order::Order;
+use netsplit_histories::KeyedOperation;
+use netsplit_histories::order::Order;
 use porcupine_rs::{Operation, check_operations};
 use stateright::semantics::{ConsistencyTester, LinearizabilityTester, SequentialConsistencyTester, SequentialSpec};
 use std::marker::PhantomData;

@@ -4,7 +4,7 @@
 pub type Inputs = &'static [&'static [&'static str]];
 
 /// What the compiler reads for the workspace, but for the WebAssembly tests. Crates include files of `examples` and `www`.
-const RUST: &[&str] = &["Cargo.*", "crates", "examples", "src", "tools", "www"];
+const RUST: &[&str] = &["Cargo.*", "crates", "examples", "src", "tests/stored", "tools", "www"];
 /// What else Trunk reads.
 const SITE: &[&str] = &["Trunk.toml", "index.html", "package*.json", "docs/figures", "docs/protocols"];
 

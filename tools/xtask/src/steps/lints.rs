@@ -8,7 +8,7 @@ use crate::project::Project;
 use crate::setup::{Need, WASM_TARGET};
 use crate::{lock_files, programs, workflows};
 
-/// In the order in which they run: the quick ones first, and `shapes` after `clippy`, whose results it uses.
+/// In the order in which they run: the quick ones first.
 pub const LINTS: &[Step] = &[
     Step::new(
         "fmt",
@@ -36,12 +36,6 @@ pub const LINTS: &[Step] = &[
         "no warnings natively, also in the example of somebody else's protocol",
         COMPILED,
         Action::Lint(|project| clippy(project, &["--workspace", "--all-targets"])),
-    ),
-    Step::new(
-        "shapes",
-        "the public items of the release keep their shapes, and those added since are recorded",
-        COMPILED,
-        Action::Lint(|project| project.command("cargo", &["run", "-qp", "netsplit-shapes", "check"])),
     ),
     Step::new(
         "rust-node",

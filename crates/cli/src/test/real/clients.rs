@@ -1,6 +1,6 @@
 //! The clients of a real run, and the history of their operations.
 
-use netsplit_scenario::program::maelstrom::{Body, Client, Moment, Op, Outcome, Record, Step, Test};
+use netsplit_run::program::maelstrom::{Body, Client, Moment, Op, Outcome, Record, Step, Test};
 use std::collections::VecDeque;
 
 /// All clients. Times are in microseconds since the end of the set-up.

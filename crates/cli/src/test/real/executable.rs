@@ -2,7 +2,7 @@
 
 use super::setup::Setup;
 use crate::shell;
-use netsplit_scenario::program::internal::javascript::{is_javascript, typescript_advice};
+use netsplit_program::javascript::{is_javascript, typescript_advice};
 use std::io::{self, ErrorKind};
 use std::path::Path;
 use std::process::Command;

@@ -3,9 +3,9 @@
 use super::recording::{Clock, Recording};
 use super::setup::Setup;
 use crate::test::log::log;
-use netsplit_exchange::internal::NETWORK;
-use netsplit_scenario::program::Options;
-use netsplit_scenario::program::maelstrom::{Address, Message, Traffic};
+use netsplit_exchange::NETWORK;
+use netsplit_run::program::Options;
+use netsplit_run::program::maelstrom::{Address, Message, Traffic};
 use netsplit_sim::{Dice, Latency, Ratio, Span};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;

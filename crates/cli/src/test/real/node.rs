@@ -3,7 +3,7 @@
 //! Each pipe has a thread, so that no process can block the test by not reading, or by not ending a line.
 
 use super::children::Child;
-use netsplit_scenario::program::internal::shows_state;
+use netsplit_program::shows_state;
 use std::collections::VecDeque;
 use std::io::{self, BufRead, BufReader, PipeReader, PipeWriter, Read, Write};
 use std::process::{Command, ExitStatus};

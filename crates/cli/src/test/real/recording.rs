@@ -1,9 +1,9 @@
 //! Records a run of real processes as a ShiViz log, which the page opens like the log of any real system.
 //! `netsplit why` reads the lines back, in the study's `why/code/recording.rs`, so their words are a format.
 
-use netsplit_exchange::internal::{NETWORK, OPERATION, STDERR, VERDICT};
 use netsplit_exchange::shiviz::{MOST_EVENTS, USUAL_PARSER};
-use netsplit_scenario::program::wasi::shortened;
+use netsplit_exchange::{NETWORK, OPERATION, STDERR, VERDICT};
+use netsplit_run::program::wasi::shortened;
 use netsplit_text::line;
 use std::collections::BTreeMap;
 use std::io::{self, Write};
@@ -109,7 +109,7 @@ impl<W: Write> Recording<W> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use netsplit_exchange::internal::RecordedTest;
+    use netsplit_exchange::RecordedTest;
     use netsplit_exchange::shiviz::read_file;
 
     #[test]

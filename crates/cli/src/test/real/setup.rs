@@ -1,7 +1,7 @@
 //! What a run of real processes needs beside the options of its test.
 
 use crate::args::TestArgs;
-use netsplit_scenario::program::maelstrom::ServiceKind;
+use netsplit_run::program::maelstrom::ServiceKind;
 use netsplit_sim::Ratio;
 use std::ffi::OsString;
 use std::path::PathBuf;

@@ -12,6 +12,7 @@ pub(crate) mod lacking;
 pub(crate) mod stop;
 
 pub use bundle::{LIBRARY, bundle, files, is_bundle, is_javascript, typescript_advice};
+pub use lacking::{lacking_clause, lacking_remark};
 
 use crate::launch::Launch;
 

@@ -2,7 +2,7 @@
 
 use super::{Bug, CausalBroadcast, Line, Op, Post, Ret, Settings, Text, Timer, Vector};
 use crate::textbook;
-use netsplit_common::internal::causes;
+use netsplit_common::narration::causes;
 use netsplit_common::picture::mention;
 use netsplit_common::shared::channel::{Channels, Packet};
 use netsplit_sim::card::Card;

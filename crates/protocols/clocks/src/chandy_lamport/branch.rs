@@ -2,7 +2,7 @@
 
 use super::{Body, Bug, ChandyLamport, Line, Money, Op, Ret, Settings, Snapshot, Timer};
 use crate::textbook;
-use netsplit_common::internal::causes;
+use netsplit_common::narration::causes;
 use netsplit_common::shared::channel::{Channels, Packet};
 use netsplit_sim::card::Card;
 use netsplit_sim::ordered::{Map, Set};

@@ -22,7 +22,7 @@ pub use node::PingNode;
 
 use netsplit_common::about::{About, Bugs};
 use netsplit_common::impossible::long_enough;
-use netsplit_common::picture::internal::AddEvent;
+use netsplit_common::picture::AddEvent;
 use netsplit_common::{Cast, Impossible};
 use netsplit_sim::card::{Content, Item, Row};
 use netsplit_sim::{Forger, Node, OpId, Protocol, Seat, Shape, Span, Tag, World};

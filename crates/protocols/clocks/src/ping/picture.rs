@@ -1,8 +1,7 @@
 //! The phases of a ping. Heartbeats and stored values are left out.
 
 use super::{Msg, Ping};
-use netsplit_common::picture::internal::{Phases, Replayed, Round};
-use netsplit_common::picture::mention;
+use netsplit_common::picture::{Phases, Replayed, Round, mention};
 use netsplit_sim::card::{Item, Words, words};
 use netsplit_sim::{NodeId, told};
 

@@ -3,7 +3,7 @@
 
 use super::locals::{AnyLocals, Held};
 use super::{AnyRecording, write_back};
-use crate::internal::start::Given;
+use crate::start::Given;
 use crate::{Bugs, Cast, Entry, Impossible, Listed};
 use netsplit_consistency::Level;
 use netsplit_sim::locals::Locals;

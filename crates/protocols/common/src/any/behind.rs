@@ -3,17 +3,16 @@
 use super::begin::{Misunderstood, typed, typed_all};
 use super::shown::{ContentReader, Described, LastRequest, SeeSent, last_requests};
 use super::{AnyExcerpts, AnyObserver, AnyRecording, AnyWorld, Invoked, MailNow, Seen};
-use crate::picture::internal::{Outgoing, Phases, Replayed};
+use crate::picture::phases::{Outgoing, Phases, Replayed};
 use crate::picture::{LatestRequest, Picture};
 use crate::{Entry, HashRing};
 use netsplit_sim::card::{Card, Content, Item, Quorum, Row};
-use netsplit_sim::internal::{Observer, PlanPart, Said};
 use netsplit_sim::process::ErasedSerialize;
 use netsplit_sim::trace::What;
 use netsplit_sim::{
     Clock, Condition, Effect, EventId, Excerpt, Excerpts, Face, Intervention, Mail, Manner, Moment, MsgId, MsgName,
-    Network, NodeId, OpId, Planned, Played, Recorder, Recording, Sample, Scene, Seed, Sent, Span, Time, Trace,
-    Violation, World,
+    Network, NodeId, Observer, OpId, PlanPart, Planned, Played, Recorder, Recording, Said, Sample, Scene, Seed, Sent,
+    Span, Time, Trace, Violation, World,
 };
 use serde_json::{Error, Value};
 use std::cell::RefCell;

@@ -37,7 +37,6 @@ pub trait AnyLocals {
     /// Runs the monitor on one step of a node, in which it has `sent` these messages.
     fn judge(&mut self, memory: Option<u32>, before: &[u32], at: NodeId, act: Act, after: u32, sent: &[u32]) -> Judged;
     /// The monitor after the latest [`AnyLocals::judge`], until it is stored.
-    #[doc(hidden)]
     fn monitor(&self) -> Option<&dyn std::any::Any> {
         None
     }

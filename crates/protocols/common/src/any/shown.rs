@@ -8,7 +8,6 @@ use netsplit_sim::{NodeId, OpId, Operation, Protocol, Recorder, Sent, Time, Worl
 use std::cell::RefCell;
 
 /// Something that a protocol may describe.
-#[non_exhaustive]
 pub struct Described<'a, T> {
     /// The protocol's description, if it has one.
     pub description: Option<T>,
@@ -23,7 +22,6 @@ impl<'a> Described<'a, Content> {
 }
 
 /// The last request at a node.
-#[non_exhaustive]
 pub struct LastRequest<'a> {
     /// Its number in the run.
     pub id: OpId,

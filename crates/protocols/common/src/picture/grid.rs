@@ -6,7 +6,6 @@ use netsplit_sim::{Bilingual, Localise, NodeId, told};
 
 /// A row for each node, under common columns.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Grid {
     /// What a row says of the columns, as a verb: `thinks of`, `has accepted`.
     pub title: Bilingual,
@@ -18,7 +17,6 @@ pub struct Grid {
 
 /// What one node says of one column, or of several.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Cell {
     /// The first item is the cell's content, and the others stand below it. A cell without items is not drawn.
     pub items: Vec<Item>,
@@ -30,7 +28,6 @@ pub struct Cell {
 
 /// How much a cell stands out.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub enum Emphasis {
     /// Not at all.
     #[default]

@@ -10,7 +10,6 @@ const MOST_EVENTS: u32 = 20_000;
 const MOST_MESSAGES: usize = 512;
 
 /// The request that was invoked last, as it stands at some moment.
-#[non_exhaustive]
 pub struct LatestRequest<'a, P: Protocol> {
     /// Where it was invoked.
     pub node: NodeId,

@@ -19,7 +19,7 @@
 
 mod grid;
 mod latest;
-mod phases;
+pub(crate) mod phases;
 mod pipeline;
 mod ring;
 mod ruler;
@@ -27,26 +27,20 @@ mod snapshot;
 
 pub use grid::{Cell, Emphasis, Grid};
 pub use latest::LatestRequest;
+pub use phases::{
+    ANSWER, ANSWERS, AddEvent, Column, Count, Mark, Outgoing, PhaseArrow, Phases, Progress, Replayed, Round, RoundKey,
+    first_value,
+};
 pub use pipeline::{Entries, Pipeline, PipelineArrow, Queue, Station};
 pub use ring::{ArcStyle, Ring, RingArc, RingArrow, RingKey, RingMember, RingSection, Tint};
 pub use ruler::{Gauge, Interval, Lane, Ruler, Stamp};
 pub use snapshot::Snapshot;
-
-/// The picture of phases. It can change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub use super::phases::{
-        ANSWER, ANSWERS, AddEvent, Column, Count, Mark, Outgoing, PhaseArrow, Phases, Progress, Replayed, Round,
-        RoundKey, first_value,
-    };
-}
 
 use netsplit_sim::card::{Words, words};
 use netsplit_sim::{Bilingual, Localise, NodeId};
 
 /// A way to draw a run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub enum PictureKind {
     /// A card for each node: who holds which value.
     #[default]
@@ -98,7 +92,6 @@ impl PictureKind {
 
 /// One moment of a run. Nodes that the body leaves out stand beside it.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Picture {
     /// One short sentence that says what there is to see. It names nodes by [`mention`].
     pub caption: Bilingual,
@@ -108,7 +101,6 @@ pub struct Picture {
 
 /// What a [`Picture`] draws. It keeps its kind during a run.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Body {
     /// A row for each node.
     Grid(Grid),
@@ -119,7 +111,6 @@ pub enum Body {
     /// Roles from left to right.
     Pipeline(Pipeline),
     /// A column for each phase of a request.
-    #[doc(hidden)]
     Phases(phases::Phases),
 }
 

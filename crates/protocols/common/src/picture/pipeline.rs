@@ -6,7 +6,6 @@ use netsplit_sim::{Bilingual, Localise, NodeId, told};
 
 /// Nodes in stages, and the way of requests through them.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Pipeline {
     /// From left to right, each from top to bottom. Only the last has room for whole logs and queues.
     pub stages: Vec<Vec<NodeId>>,
@@ -24,7 +23,6 @@ pub struct Pipeline {
 
 /// What is shown with a node.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Station {
     /// The node.
     pub node: NodeId,
@@ -42,7 +40,6 @@ pub struct Station {
 
 /// The end of a log, or the values of some keys. Entries with the same index stand in one column.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Entries {
     /// The index of the first of `items`, from 0.
     pub first: usize,
@@ -54,7 +51,6 @@ pub struct Entries {
 
 /// The requests at a node.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Queue {
     /// For each, the oldest first: whether somebody still waits for its answer.
     pub wanted: Vec<bool>,
@@ -64,7 +60,6 @@ pub struct Queue {
 
 /// A way that requests or copies take.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct PipelineArrow {
     /// The sender.
     pub from: NodeId,

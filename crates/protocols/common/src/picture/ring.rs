@@ -7,7 +7,6 @@ use netsplit_sim::{Bilingual, Localise, NodeId, told};
 
 /// A circle with numbered positions. Position 0 is at the top, and they go clockwise.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Ring {
     /// How many positions there are. A higher position goes round again.
     pub size: u64,
@@ -29,7 +28,6 @@ pub struct Ring {
 
 /// The colour of something on a ring.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub enum Tint {
     /// None.
     #[default]
@@ -46,7 +44,6 @@ pub enum Tint {
 
 /// A node of a ring.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct RingMember {
     /// Which node it is.
     pub node: NodeId,
@@ -62,7 +59,6 @@ pub struct RingMember {
 
 /// A dot on the circle, with its name outside.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct RingKey {
     /// Where it is.
     pub position: u64,
@@ -78,7 +74,6 @@ pub struct RingKey {
 
 /// A part of the circle.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct RingArc {
     /// Where it begins.
     pub from: u64,
@@ -92,7 +87,6 @@ pub struct RingArc {
 
 /// How a part of the circle is drawn.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum ArcStyle {
     /// On the circle: the share of a node.
     Share,
@@ -105,7 +99,6 @@ pub enum ArcStyle {
 
 /// What an arrow between two nodes means.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum RingArrow {
     /// To a node's successor. To its neighbour it follows the circle, and to a crashed node it is red.
     Next,
@@ -119,7 +112,6 @@ pub enum RingArrow {
 
 /// A place for one node at a time.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct RingSection {
     /// What it is called.
     pub title: Bilingual,

@@ -6,7 +6,6 @@ use netsplit_sim::{Bilingual, NodeId, Span, Time, told};
 
 /// A lane for each node, along a scale that slides with true time.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Ruler {
     /// True time.
     pub now: Time,
@@ -28,7 +27,6 @@ pub struct Ruler {
 
 /// What the curves of a ruler measure.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Gauge {
     /// Thousandths of a limit.
     Limit,
@@ -38,7 +36,6 @@ pub enum Gauge {
 
 /// What there is to see of one node.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Lane {
     /// Whose it is.
     pub node: NodeId,
@@ -67,7 +64,6 @@ pub struct Lane {
 
 /// A stretch of true time. The part after now is dashed.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Interval {
     /// When it begins.
     pub from: Time,
@@ -81,7 +77,6 @@ pub struct Interval {
 
 /// A timestamp that a node has chosen.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Stamp {
     /// Who has chosen it.
     pub node: NodeId,

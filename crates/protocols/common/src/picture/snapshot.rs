@@ -5,7 +5,6 @@ use netsplit_sim::card::Item;
 
 /// A snapshot, complete or not.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Snapshot {
     /// It tells this snapshot from the others of the run.
     pub id: u64,

@@ -89,7 +89,6 @@ impl Answers {
     }
 
     /// The oldest request that still waited at the latest check, and when its deadline began.
-    #[doc(hidden)]
     pub fn oldest<'a, P: Protocol>(&self, scene: &Scene<'a, P>) -> Option<(&'a Operation<P>, Time)> {
         let request = scene.history.operation(*self.waiting.front()?)?;
         Some((request, request.invoked.1.max(self.first_since)))

@@ -33,7 +33,6 @@ const BEHIND: usize = 8;
 
 impl Healed {
     /// One for which everything works even while fewer than half of the nodes are down.
-    #[doc(hidden)]
     pub fn with_majority() -> Healed {
         Healed { needs_only_majority: true, ..Healed::default() }
     }
@@ -51,7 +50,6 @@ impl Healed {
     }
 
     /// Whether enough nodes are up, whatever else is broken.
-    #[doc(hidden)]
     pub fn has_its_nodes<P: Protocol>(&self, world: &World<P>) -> bool {
         are_up(world, self.most_down(world))
     }

@@ -1,8 +1,7 @@
 //! How the picture shows the operations, answers and data of [key-value stores](super::kv).
 
 use super::kv::{Op, Ret, Store};
-use netsplit_sim::card::{Item, Row, Value, words};
-use netsplit_sim::internal::Topic;
+use netsplit_sim::card::{Item, Row, Topic, Value, words};
 
 /// An operation as an entry of a log, or on a message: `x=2`, `get x`.
 pub fn entry(op: &Op) -> Value {

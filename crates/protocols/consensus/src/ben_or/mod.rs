@@ -33,8 +33,7 @@ pub use lines::{LINES, Line};
 pub use process::{Record, Said, Voter};
 
 use netsplit_common::about::{About, Bugs};
-use netsplit_common::picture::internal::AddEvent;
-use netsplit_common::picture::{LatestRequest, Picture};
+use netsplit_common::picture::{AddEvent, LatestRequest, Picture};
 use netsplit_common::{Cast, Impossible};
 use netsplit_sim::card::{Content, Item, Row};
 use netsplit_sim::{Forger, Node, Protocol, Seat, Shape, Tag, World};

@@ -1,8 +1,7 @@
 //! The phases of Ben-Or's protocol: the latest round in which somebody is undecided, beside the one before it.
 
 use super::{BenOr, Bit, Line, Msg, Voter};
-use netsplit_common::picture::Picture;
-use netsplit_common::picture::internal::{Mark, Phases, Replayed, Round, RoundKey, first_value};
+use netsplit_common::picture::{Mark, Phases, Picture, Replayed, Round, RoundKey, first_value};
 use netsplit_sim::card::{Item, Value, Words, words};
 use netsplit_sim::{Bilingual, NodeId, told};
 

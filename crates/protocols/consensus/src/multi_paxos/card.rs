@@ -5,8 +5,7 @@ use super::{
 };
 use netsplit_common::shared::disk_card::{entry_at, with_crashed};
 use netsplit_common::shared::kv_card;
-use netsplit_sim::card::{Card, Content, Item, Quorum, Row, Value, Words, words};
-use netsplit_sim::internal::{Topic, with_term};
+use netsplit_sim::card::{Card, Content, Item, Quorum, Row, Topic, Value, Words, with_term, words};
 use netsplit_sim::{World, told};
 
 pub(super) use kv_card::request;

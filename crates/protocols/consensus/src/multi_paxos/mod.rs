@@ -37,7 +37,7 @@ pub use replica::Replica;
 pub use slots::Slots;
 
 use netsplit_common::about::{About, Bugs};
-use netsplit_common::picture::internal::AddEvent;
+use netsplit_common::picture::AddEvent;
 pub use netsplit_common::shared::kv::{Op, Ret, Store};
 use netsplit_common::{Cast, Impossible};
 use netsplit_consistency::Level;

@@ -2,7 +2,7 @@
 
 use super::card::command;
 use super::{Ballot, Line, Msg, MultiPaxos, Slot, View};
-use netsplit_common::picture::internal::{ANSWER, ANSWERS, Outgoing, Phases, Replayed, RoundKey, first_value};
+use netsplit_common::picture::{ANSWER, ANSWERS, Outgoing, Phases, Replayed, RoundKey, first_value};
 use netsplit_sim::card::{Item, Words, words};
 use netsplit_sim::told;
 

@@ -40,9 +40,8 @@ pub use proposer::Phase;
 pub use server::{Disk, Server};
 
 use netsplit_common::about::{About, Bugs};
-use netsplit_common::internal::start::Setup;
-use netsplit_common::picture::internal::AddEvent;
-use netsplit_common::picture::{LatestRequest, Picture};
+use netsplit_common::picture::{AddEvent, LatestRequest, Picture};
+use netsplit_common::start::Setup;
 use netsplit_common::{Cast, Impossible};
 use netsplit_sim::card::{Content, Item, Quorum, Row};
 use netsplit_sim::digest::digest;

@@ -2,8 +2,7 @@
 
 use super::card::{acceptor, acceptor_state, pending, shown};
 use super::{Ballot, Line, Msg, Paxos, Server};
-use netsplit_common::picture::internal::{Outgoing, Phases, Replayed, Round, RoundKey, first_value};
-use netsplit_common::picture::{Picture, mention};
+use netsplit_common::picture::{Outgoing, Phases, Picture, Replayed, Round, RoundKey, first_value, mention};
 use netsplit_sim::card::{Item, Value, Words, words};
 use netsplit_sim::{Bilingual, NodeId, World, told};
 

@@ -1,7 +1,7 @@
 //! The start as exams give it: what each acceptor has promised and accepted.
 
 use super::{Ballot, Config, Disk, Paxos, Proposal, SERVER, Server, Settings};
-use netsplit_common::internal::start::{Cell, Column, Form, Given, Nodes, Setup, Unfit, WrongCell};
+use netsplit_common::start::{Cell, Column, Form, Given, Nodes, Setup, Unfit, WrongCell};
 use netsplit_common::{Bugs, Cast, words};
 use netsplit_sim::{NodeId, Seat, told};
 use std::sync::Arc;

@@ -2,7 +2,7 @@
 
 use super::messages::{Asked, Msg, Reply, Request};
 use super::{Line, Pbft, Settings, Signed, Timer, View, ViewNumber, reasons};
-use netsplit_common::internal::causes;
+use netsplit_common::narration::causes;
 use netsplit_common::shared::kv::{Op, Ret};
 use netsplit_sim::card::Card;
 use netsplit_sim::ordered::Map;

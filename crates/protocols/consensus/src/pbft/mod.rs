@@ -57,8 +57,7 @@ pub use replica::{Disk, Executed, Replica, Slot};
 pub use signed::Signed;
 
 use netsplit_common::about::{About, Bugs};
-use netsplit_common::picture::internal::AddEvent;
-use netsplit_common::picture::{LatestRequest, Picture};
+use netsplit_common::picture::{AddEvent, LatestRequest, Picture};
 use netsplit_common::shared::kv::{Op, Ret, Store};
 use netsplit_common::{Cast, Impossible};
 use netsplit_consistency::Level;

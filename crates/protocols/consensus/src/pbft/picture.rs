@@ -2,8 +2,7 @@
 
 use super::card::{content_in, entry};
 use super::{Asked, Client, Line, Msg, Pbft, Phase, Replica, Settings, View, Vote};
-use netsplit_common::picture::internal::{Mark, Outgoing, Phases, Replayed, Round, RoundKey, first_value};
-use netsplit_common::picture::{Picture, mention};
+use netsplit_common::picture::{Mark, Outgoing, Phases, Picture, Replayed, Round, RoundKey, first_value, mention};
 use netsplit_common::shared::kv_card;
 use netsplit_sim::card::{Item, Words, words};
 use netsplit_sim::{Bilingual, NodeId, OpId, World, told};

@@ -3,7 +3,7 @@
 use super::messages::{Asked, Checkpoint, Committed, Digest, Msg, NewView, Phase, Prepared, Stable, ViewChange, Vote};
 use super::timeouts::Wait;
 use super::{Pbft, Seq, Settings, Signed, State, Timer, View, ViewNumber};
-use netsplit_common::internal::causes;
+use netsplit_common::narration::causes;
 use netsplit_common::shared::kv::{Op, Ret};
 use netsplit_sim::card::Card;
 use netsplit_sim::digest::digest;

@@ -2,9 +2,9 @@
 //! transactions during which the trace shows that these held.
 
 use super::{Log, Settings, ThreePhaseCommit, Txn, View};
-use netsplit_common::internal::transactions::txn_name;
 use netsplit_common::shared::calm::Calm;
 use netsplit_common::shared::commit::{Decision, Decisions};
+use netsplit_common::transactions::txn_name;
 use netsplit_sim::digest::StateHasher;
 use netsplit_sim::ordered::Map;
 use netsplit_sim::trace::{Fate, What};

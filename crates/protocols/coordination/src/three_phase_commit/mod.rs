@@ -36,8 +36,7 @@ pub use participant::{Doubt, Participant, Stage};
 
 use netsplit_common::about::{About, Bugs};
 use netsplit_common::impossible::long_enough;
-use netsplit_common::picture::internal::AddEvent;
-use netsplit_common::picture::{LatestRequest, Picture};
+use netsplit_common::picture::{AddEvent, LatestRequest, Picture};
 use netsplit_common::{Cast, Impossible};
 use netsplit_sim::card::{Content, Item, Row};
 use netsplit_sim::{Forger, Node, NodeId, Protocol, Seat, Shape, Span, Tag, World};

@@ -2,7 +2,7 @@
 
 use super::log::{Log, Record};
 use super::{Bug, Line, Msg, Op, Outcome, Ret, Settings, Timer, TwoPhaseCommit, Txn, View, reasons};
-use netsplit_common::internal::causes;
+use netsplit_common::narration::causes;
 use netsplit_common::shared::commit::log;
 use netsplit_sim::card::Card;
 use netsplit_sim::ordered::{Map, Set};

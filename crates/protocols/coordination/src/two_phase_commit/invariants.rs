@@ -1,11 +1,11 @@
 //! Checks AC1 to AC5 (Bernstein, Hadzilacos, Goodman 1987, section 7.3) against the logs and the trace.
 
 use super::{Log, Phase, Record, Settings, TwoPhaseCommit, Txn, View};
-use netsplit_common::internal::transactions::{GIVEN, txn_name};
 use netsplit_common::shared::answers::Answers;
 use netsplit_common::shared::calm::{Calm, Healed, patience_for};
 use netsplit_common::shared::commit::{Decision, Decisions};
 use netsplit_common::shared::flood::Flood;
+use netsplit_common::transactions::{GIVEN, txn_name};
 use netsplit_sim::digest::StateHasher;
 use netsplit_sim::ordered::Set;
 use netsplit_sim::trace::{EventRow, Fate, Trace, What};

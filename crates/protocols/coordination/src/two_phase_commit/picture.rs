@@ -4,8 +4,7 @@ use super::{Msg, Outcome, Phase, Record, TwoPhaseCommit, Txn, View};
 use crate::commit_picture::{
     ACK, ASK, Columns, DECISION, Message, PREPARE, State, VOTE, YES_VOTE, add_crash, add_state,
 };
-use netsplit_common::picture::Picture;
-use netsplit_common::picture::internal::{Phases, Replayed};
+use netsplit_common::picture::{Phases, Picture, Replayed};
 use netsplit_common::shared::commit::log;
 use netsplit_sim::Process;
 use netsplit_sim::World;

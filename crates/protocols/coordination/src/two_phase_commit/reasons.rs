@@ -1,8 +1,8 @@
 //! Why a coordinator or a participant decides as it does. `lines.rs` says what it does.
 
 use super::{Outcome, Text, Txn};
-use netsplit_common::internal::transactions::txn_name;
 use netsplit_common::picture::mention;
+use netsplit_common::transactions::txn_name;
 use netsplit_sim::{Bilingual, NodeId, told};
 
 /// What a node knows of a transaction: `transaction 1 is committed`.

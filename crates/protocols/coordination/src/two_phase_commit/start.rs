@@ -1,9 +1,9 @@
 //! The start as exams give it: what each node has logged of one transaction, which writes x = 1. All nodes then recover.
 
 use super::{Config, Coordinator, Log, Outcome, PARTICIPANT, Participant, Record, Settings, TwoPhaseCommit};
-use netsplit_common::internal::start::{Cell, Column, Form, Given, Nodes, Setup, Unfit, WrongCell};
-use netsplit_common::internal::transactions::GIVEN;
 use netsplit_common::picture::PictureKind;
+use netsplit_common::start::{Cell, Column, Form, Given, Nodes, Setup, Unfit, WrongCell};
+use netsplit_common::transactions::GIVEN;
 use netsplit_common::{Bugs, Cast, Entry, words};
 use netsplit_sim::{NodeId, Seat, told};
 use std::sync::Arc;

@@ -36,8 +36,7 @@ pub use record::{Incarnation, Record, Records, Status, Table};
 
 use netsplit_common::about::{About, Bugs};
 use netsplit_common::impossible::long_enough;
-use netsplit_common::picture::internal::AddEvent;
-use netsplit_common::picture::{LatestRequest, Picture};
+use netsplit_common::picture::{AddEvent, LatestRequest, Picture};
 use netsplit_common::{Cast, Impossible, words};
 use netsplit_sim::card::{Content, Item, Row};
 use netsplit_sim::digest::StateHasher;

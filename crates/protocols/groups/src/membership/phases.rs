@@ -1,8 +1,7 @@
 //! The phases of one probe. All members probe at once, so the picture stays with a probe whose ping got no answer.
 
 use super::{Line, Member, Membership, Msg, Status};
-use netsplit_common::picture::internal::{ANSWER, Outgoing, Phases, Replayed, Round, RoundKey};
-use netsplit_common::picture::mention;
+use netsplit_common::picture::{ANSWER, Outgoing, Phases, Replayed, Round, RoundKey, mention};
 use netsplit_sim::card::{Item, Words, words};
 use netsplit_sim::{NodeId, told};
 

@@ -6,8 +6,9 @@ use super::{
 };
 use netsplit_common::shared::disk_card::{entry_at, with_crashed};
 use netsplit_common::shared::{kv, kv_card};
-use netsplit_sim::card::{Card, Content, Item, MOST_VALUES, Quorum, Row, RowKind, Value, Words, words};
-use netsplit_sim::internal::{Topic, with_term};
+use netsplit_sim::card::{
+    Card, Content, Item, MOST_VALUES, Quorum, Row, RowKind, Topic, Value, Words, with_term, words,
+};
 use netsplit_sim::{NodeId, Span, World, told};
 use std::cmp::Reverse;
 

@@ -8,7 +8,7 @@ use super::{
     ClientId, ClientQuery, ClientRequest, Line, Msg, Once, Op, Raft, Reads, RegisterClient, RegisterClientReply,
     Request, Response, Ret, SessionExpired, Settings, Timer, View, reasons,
 };
-use netsplit_common::internal::causes;
+use netsplit_common::narration::causes;
 use netsplit_common::shared::kv;
 use netsplit_sim::card::Card;
 use netsplit_sim::digest::Added;

@@ -66,8 +66,8 @@ pub use snapshot::Snapshot;
 pub use transfer::Transfer;
 
 use netsplit_common::about::{About, Bugs};
-use netsplit_common::internal::start::Setup;
 use netsplit_common::shared::kv;
+use netsplit_common::start::Setup;
 use netsplit_common::{Cast, Impossible};
 use netsplit_consistency::Level;
 use netsplit_sim::card::{Content, Item, Quorum, Row};

@@ -2,7 +2,7 @@
 
 use super::quorum::{Configuration, majority};
 use super::{Index, Term};
-use netsplit_common::internal::causes;
+use netsplit_common::narration::causes;
 use netsplit_common::picture::mention;
 use netsplit_sim::card::words;
 use netsplit_sim::{Bilingual, NodeId, told};

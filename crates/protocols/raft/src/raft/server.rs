@@ -9,7 +9,7 @@ use super::{
     AppendEntriesReply, Bug, Command, Index, InstallSnapshotReply, Line, Log, Msg, Op, Raft, RegisterClientReply,
     Response, Ret, SessionExpired, Settings, Snapshot, Term, Timer, Transfer, View, reasons,
 };
-use netsplit_common::internal::causes;
+use netsplit_common::narration::causes;
 use netsplit_sim::card::Card;
 use netsplit_sim::digest::{Added, Derived};
 use netsplit_sim::ordered::Set;
@@ -319,7 +319,6 @@ impl Server {
         &self.disk
     }
     /// The settings of its cluster.
-    #[doc(hidden)]
     pub fn settings(&self) -> &Settings {
         &self.settings
     }

@@ -1,7 +1,7 @@
 //! The start as the paper's figures give it: each server's log as its terms, with its term and vote.
 
 use super::{Command, Config, Disk, Entry, Raft, SERVER, Server, Settings, Term};
-use netsplit_common::internal::start::{Cell, Column, Form, Given, Nodes, Setup, Unfit, WrongCell};
+use netsplit_common::start::{Cell, Column, Form, Given, Nodes, Setup, Unfit, WrongCell};
 use netsplit_common::{Bugs, Cast, words};
 use netsplit_sim::{NodeId, Seat, told};
 use std::sync::Arc;

@@ -10,7 +10,7 @@ pub use about::ABOUT;
 
 use crate::raft::{Bug, Config, Invariants, Raft, start};
 use netsplit_common::about::{About, Bugs};
-use netsplit_common::internal::start::Setup;
+use netsplit_common::start::Setup;
 use netsplit_common::{Cast, Entry, Impossible, Listed};
 use netsplit_sim::{Node, World};
 use std::rc::Rc;

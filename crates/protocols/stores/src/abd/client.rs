@@ -1,7 +1,7 @@
 //! The client: reads and writes registers, one operation at a time, each in two phases.
 
 use super::{Abd, Bug, Line, Msg, Op, Register, Ret, Settings, Tag, Text, Timer, View, reasons};
-use netsplit_common::internal::causes;
+use netsplit_common::narration::causes;
 use netsplit_sim::card::Card;
 use netsplit_sim::ordered::Set;
 use netsplit_sim::{Bilingual, Cx, Face, Fixed, Level, NodeId, OpId, Process, Prominence, Span, Time, told};

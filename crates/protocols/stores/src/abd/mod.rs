@@ -38,8 +38,7 @@ pub use server::{Server, ServerDisk};
 pub use netsplit_common::shared::kv::{Op, Ret, Text};
 
 use netsplit_common::about::{About, Bugs};
-use netsplit_common::picture::internal::AddEvent;
-use netsplit_common::picture::{LatestRequest, Picture};
+use netsplit_common::picture::{AddEvent, LatestRequest, Picture};
 use netsplit_common::{Cast, Impossible};
 use netsplit_consistency::Level;
 use netsplit_sim::card::{Content, Item, Quorum, Row};

@@ -2,13 +2,17 @@
 
 use super::{Abd, Bug, Client, Kind, Line, Msg, Phase, Register, Text, View, Work};
 use crate::card::value;
-use netsplit_common::picture::internal::{self, ANSWERS, Column, Phases, Replayed, Round, RoundKey, first_value};
-use netsplit_common::picture::{Picture, mention};
+use netsplit_common::picture::{ANSWERS, Column, Phases, Picture, Replayed, Round, RoundKey, first_value, mention};
 use netsplit_sim::card::{Item, Words, words};
 use netsplit_sim::digest::digest;
 use netsplit_sim::{Bilingual, NodeId, OpId, told};
 
-const COLUMNS: [Words; 4] = [words("query", "查询"), internal::ANSWER, words("store", "存入"), internal::ANSWER];
+const COLUMNS: [Words; 4] = [
+    words("query", "查询"),
+    netsplit_common::picture::ANSWER,
+    words("store", "存入"),
+    netsplit_common::picture::ANSWER,
+];
 const QUERY: usize = 0;
 const ANSWER: usize = 1;
 const UPDATE: usize = 2;

@@ -1,7 +1,7 @@
 //! Why a client or a server decides as it does, with the counts and tags that it compared. `lines.rs` says what it does.
 
 use super::{Register, Tag};
-use netsplit_common::internal::causes;
+use netsplit_common::narration::causes;
 use netsplit_common::picture::mention;
 use netsplit_sim::card::words;
 use netsplit_sim::{Bilingual, NodeId, told};

@@ -1,7 +1,7 @@
 //! The server: keeps the value with the highest tag for each key.
 
 use super::{Abd, Line, Msg, Op, Register, Ret, Settings, Text, View, reasons};
-use netsplit_common::internal::causes;
+use netsplit_common::narration::causes;
 use netsplit_sim::card::Card;
 use netsplit_sim::ordered::Map;
 use netsplit_sim::{Cell, Cx, Face, Fixed, NodeId, OpId, Process, Span, Time};

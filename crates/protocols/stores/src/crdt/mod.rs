@@ -31,8 +31,8 @@ pub use replica::{Did, Replica, ReplicaDisk};
 pub use types::{Dot, GCounter, Lattice, LwwRegister, OrSet, PnCounter, State, Type};
 
 use netsplit_common::about::{About, Bugs};
-use netsplit_common::internal::start::Setup;
 use netsplit_common::picture::{LatestRequest, Picture};
+use netsplit_common::start::Setup;
 use netsplit_common::{Cast, Impossible};
 use netsplit_sim::card::{Content, Item, Row};
 use netsplit_sim::{Node, Protocol, Seat, Shape, Tag, World};

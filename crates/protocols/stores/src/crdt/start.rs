@@ -1,7 +1,7 @@
 //! What questions about CRDTs vary: the type.
 
 use super::{Config, Crdt, Type};
-use netsplit_common::internal::start::{Form, Given, Setup, Varied};
+use netsplit_common::start::{Form, Given, Setup, Varied};
 use netsplit_common::{Cast, Entry, words};
 use netsplit_sim::told;
 

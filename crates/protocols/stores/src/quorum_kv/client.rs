@@ -5,7 +5,7 @@ use super::{
     Bug, Dot, Known, Line, Msg, Op, Order, QuorumKv, Ret, Settings, Siblings, Text, Timer, Trouble, View, Written,
     reasons,
 };
-use netsplit_common::internal::causes;
+use netsplit_common::narration::causes;
 use netsplit_common::shared::kv;
 use netsplit_sim::card::Card;
 use netsplit_sim::ordered::{Map, Set};

@@ -44,10 +44,10 @@ pub use version::{Dot, Known, Siblings, Written};
 pub use netsplit_common::shared::kv::{Op, Text};
 
 use netsplit_common::about::{About, Bugs};
-use netsplit_common::internal::start::Setup;
 use netsplit_common::picture::{LatestRequest, Picture};
 use netsplit_common::shared::commit::{Outcome, Txn};
 use netsplit_common::shared::kv;
+use netsplit_common::start::Setup;
 use netsplit_common::{Cast, Impossible};
 use netsplit_sim::card::{Content, Item, Quorum, Row};
 use netsplit_sim::{Node, NodeId, OpId, Protocol, Seat, Shape, Tag, World};

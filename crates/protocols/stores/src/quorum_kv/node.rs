@@ -2,7 +2,7 @@
 
 use super::transaction::{Doubt, Record, Vote};
 use super::{Bug, Line, Msg, Op, QuorumKv, Ret, Settings, Siblings, Text, Timer, View, reasons};
-use netsplit_common::internal::causes;
+use netsplit_common::narration::causes;
 use netsplit_common::shared::commit::Txn;
 use netsplit_common::shared::kv;
 use netsplit_sim::card::Card;

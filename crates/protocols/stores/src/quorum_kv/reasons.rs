@@ -1,7 +1,7 @@
 //! Why a client or a node decides as it does, with the counts and values that it compared. `lines.rs` says what it does.
 
 use super::{Siblings, Text};
-use netsplit_common::internal::causes;
+use netsplit_common::narration::causes;
 use netsplit_common::picture::mention;
 use netsplit_common::shared::commit::Txn;
 use netsplit_sim::card::words;

@@ -7,7 +7,7 @@ use super::{
     Written,
 };
 use netsplit_common::impossible::within;
-use netsplit_common::internal::start::{Column, Form, Given, Nodes, Setup, Unfit, Varied, WrongCell};
+use netsplit_common::start::{Column, Form, Given, Nodes, Setup, Unfit, Varied, WrongCell};
 use netsplit_common::{Bugs, Cast, Entry, Impossible, Words, words};
 use netsplit_sim::ordered::Map;
 use netsplit_sim::{NodeId, Seat, told};

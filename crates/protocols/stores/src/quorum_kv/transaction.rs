@@ -3,7 +3,7 @@
 
 use super::node::StoreNode;
 use super::{Bug, Dot, How, Line, Msg, Op, QuorumKv, Ret, Siblings, Text, Trouble, Written, reasons};
-use netsplit_common::internal::causes;
+use netsplit_common::narration::causes;
 use netsplit_common::shared::commit::{Outcome, Txn, log};
 use netsplit_common::shared::kv;
 use netsplit_sim::ordered::{Map, Set};

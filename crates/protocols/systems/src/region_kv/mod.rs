@@ -47,6 +47,7 @@ pub use region::{Load, Peer, Region, RegionId, Route, Routes};
 pub use replica::{Kept, Replica};
 pub use request::{Answer, Call, Command, Merge, Request, Status, Txn};
 pub use row::{Lock, Row, Version};
+pub use state::Outcome as RegionOutcome;
 pub use state::State;
 pub use store::{Store, StoreDisk};
 pub use transaction::{Phase, Transaction};

@@ -5,7 +5,7 @@
 
 use crate::systems::OwnStart;
 use crate::token::{Kind, tokens};
-use netsplit_common::internal::start::{Column, Form, Given, WrongCell};
+use netsplit_common::start::{Column, Form, Given, WrongCell};
 use netsplit_common::words;
 use netsplit_sim::{NodeId, told};
 

@@ -15,12 +15,12 @@ use crate::app::panels::widgets::dialog::{Frame, head};
 use crate::app::state::analysis::performance::Kept;
 use crate::app::state::shell::ui::{Dialog, Place};
 use crate::locale::{Language, word};
+use netsplit_analysis::performance::chart::Style;
+use netsplit_analysis::performance::report;
 use netsplit_plot::{Chart, Theme as Ground, svg};
-use netsplit_scenario::catalogue;
-use netsplit_scenario::internal::rival::Rival;
+use netsplit_run::catalogue;
+use netsplit_run::rival::Rival;
 use netsplit_sim::Span;
-use netsplit_study::performance::chart::Style;
-use netsplit_study::performance::report;
 use netsplit_text::{Bilingual, told};
 use yew::prelude::*;
 
@@ -232,10 +232,10 @@ fn rivals(app: &App) -> Html {
 }
 
 /// The name of an operation's form.
-fn form(op: &netsplit_scenario::Tree) -> Option<&str> {
+fn form(op: &netsplit_run::Tree) -> Option<&str> {
     match op {
-        netsplit_scenario::Tree::Text(name) => Some(name),
-        netsplit_scenario::Tree::Map(fields) => fields.keys().next().map(String::as_str),
+        netsplit_run::Tree::Text(name) => Some(name),
+        netsplit_run::Tree::Map(fields) => fields.keys().next().map(String::as_str),
         _ => None,
     }
 }
@@ -251,7 +251,7 @@ fn challenge(app: &App, about: &'static netsplit_protocols::About) {
     } else {
         language.pick(told!("{name}, partial scenario", "{name}（场景不完整）"))
     };
-    match netsplit_scenario::open(scenario) {
+    match netsplit_run::open(scenario) {
         Ok(session) => app.metrics().borrow_mut().compare(title, session, left_out),
         Err(error) => return app.show_error(Place::Intervention, error),
     }

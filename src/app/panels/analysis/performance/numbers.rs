@@ -3,11 +3,11 @@
 use crate::app::state::analysis::performance::Kept;
 use crate::app::state::playing::describe::span;
 use crate::locale::{Language, word};
+use netsplit_analysis::performance::Served;
+use netsplit_analysis::performance::chart::Shown;
+use netsplit_analysis::performance::figure::{FIGURES, Unit, share};
+use netsplit_analysis::performance::uptime::Uptime;
 use netsplit_sim::Span;
-use netsplit_study::performance::Served;
-use netsplit_study::performance::chart::Shown;
-use netsplit_study::performance::figure::{FIGURES, Unit, share};
-use netsplit_study::performance::uptime::Uptime;
 use netsplit_text::Bilingual;
 use yew::prelude::*;
 
@@ -121,7 +121,7 @@ pub(super) fn whereabouts(run: &Kept, language: Language) -> Html {
 pub(super) fn traffic(run: &Kept, language: Language) -> Html {
     let names = ["messages", "bytes", "messages-per-request", "bytes-per-request", "messages-set-off", "bytes-set-off"];
     let figures = FIGURES.iter().filter(|figure| names.contains(&figure.name));
-    let row = |figure: &netsplit_study::performance::figure::Figure| {
+    let row = |figure: &netsplit_analysis::performance::figure::Figure| {
         let number = figure.of(&run.performance)?;
         Some(vec![language.of(figure.word).to_owned(), self::number(figure.unit, number)])
     };
@@ -130,7 +130,7 @@ pub(super) fn traffic(run: &Kept, language: Language) -> Html {
 
 /// What was sent, by type of message.
 pub(super) fn types(run: &Kept, language: Language) -> Html {
-    let row = |(name, volume): &(&str, netsplit_study::performance::traffic::Volume)| {
+    let row = |(name, volume): &(&str, netsplit_analysis::performance::traffic::Volume)| {
         vec![(*name).to_owned(), volume.messages.to_string(), volume.bytes.to_string()]
     };
     let heads = [language.of(word::COUNT), language.of(word::BYTES)];
@@ -139,7 +139,7 @@ pub(super) fn types(run: &Kept, language: Language) -> Html {
 
 /// Every figure of the runs, side by side.
 pub(super) fn figures(runs: &[Shown], language: Language) -> Html {
-    let row = |figure: &netsplit_study::performance::figure::Figure| {
+    let row = |figure: &netsplit_analysis::performance::figure::Figure| {
         let numbers: Vec<Option<u64>> = runs.iter().map(|run| figure.of(run.performance)).collect();
         let text =
             |number: &Option<u64>| number.map_or_else(|| "–".to_owned(), |known| self::number(figure.unit, known));

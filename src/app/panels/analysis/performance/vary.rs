@@ -8,9 +8,9 @@ use crate::app::panels::widgets::controls::button;
 use crate::app::state::analysis::performance::SweepState;
 use crate::app::state::playing::describe;
 use crate::locale::{ErrorMessage, Language, Localise, word};
-use netsplit_scenario::script::{Setting, design};
-use netsplit_script::Value;
-use netsplit_study::vary::{Measured, Plan, Variation, values};
+use netsplit_analysis::vary::{Measured, Plan, Variation, values};
+use netsplit_run::script::design;
+use netsplit_script::{Setting, Value};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 

@@ -83,6 +83,6 @@ fn progress(programs: &ProgramState, language: Language) -> Html {
 }
 
 /// The first digits of a digest, which is enough to tell two builds apart.
-fn short(digest: netsplit_scenario::program::Digest) -> String {
+fn short(digest: netsplit_program::Digest) -> String {
     digest.to_string().chars().take(12).collect()
 }

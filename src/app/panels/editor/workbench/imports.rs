@@ -6,7 +6,7 @@ use crate::app::icons::Icon;
 use crate::app::panels::widgets::code_field::CodeField;
 use crate::app::panels::widgets::controls::{act, button};
 use crate::app::state::editor::settings::{Mode, Settings, Syntax};
-use netsplit_scenario::internal::held;
+use netsplit_run::program::held;
 use netsplit_text::{Words, words};
 use yew::prelude::*;
 

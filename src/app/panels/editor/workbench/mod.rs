@@ -25,7 +25,7 @@ use crate::app::state::State;
 use crate::app::state::playing::describe;
 use crate::app::state::shell::ui::Text;
 use crate::locale::word;
-use netsplit_scenario::internal::held;
+use netsplit_run::program::held;
 use netsplit_text::{Words, words};
 use yew::prelude::*;
 

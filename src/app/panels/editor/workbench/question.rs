@@ -11,7 +11,7 @@ use crate::app::panels::widgets::controls::act;
 use crate::app::state::State;
 use crate::app::state::editor::rule_change::RuleChange;
 use crate::locale::word;
-use netsplit_study::internal::changed_rule::Changed;
+use netsplit_script::Changed;
 use netsplit_text::{Localise, Words, told, words};
 use yew::prelude::*;
 

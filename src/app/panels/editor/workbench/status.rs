@@ -16,11 +16,11 @@ use crate::app::state::labs::check_results::LevelResult;
 use crate::app::state::labs::origin::Origin;
 use crate::locale::{Language, word};
 use crate::worker::TestOutcome;
-use netsplit_check::verdict::Level;
-use netsplit_explore::grade::FailingRun;
-use netsplit_scenario::internal::model_title;
-use netsplit_scenario::program::test_of;
+use netsplit_histories::verdict::Level;
+use netsplit_run::model_title;
+use netsplit_run::program::test_of;
 use netsplit_script::Mistake;
+use netsplit_search::grade::FailingRun;
 use netsplit_text::{Localise, Words, told, words};
 use yew::prelude::*;
 

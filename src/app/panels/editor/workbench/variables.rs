@@ -8,9 +8,8 @@ use crate::app::panels::widgets::controls::{act, through};
 use crate::app::state::State;
 use crate::app::state::editor::variables::{Variables, sender_of};
 use crate::app::state::playing::describe;
+use netsplit_analysis::why::{Printer, TreeStep, part_at, path_text};
 use netsplit_sim::EventId;
-use netsplit_study::internal::{Printer, part_at, path_text};
-use netsplit_study::why::TreeStep;
 use netsplit_text::{Words, told, words};
 use serde_json::Value;
 use std::rc::Rc;
@@ -241,7 +240,7 @@ fn parts(now: &Value, before: &Value) -> Vec<TreeStep> {
             let lost = before.as_object().into_iter().flat_map(|it| it.keys()).filter(|key| !fields.contains_key(*key));
             let mut keys: Vec<&String> = fields.keys().chain(lost).collect();
             // Numbers are texts as keys, where 10 would come before 9.
-            netsplit_text::internal::SharedSort::shared_sort_by_key(&mut keys[..], |key| key.parse::<i64>().ok());
+            netsplit_text::SharedSort::shared_sort_by_key(&mut keys[..], |key| key.parse::<i64>().ok());
             keys.into_iter().cloned().map(TreeStep::Key).collect()
         }
         _ => Vec::new(),

@@ -10,10 +10,10 @@ use crate::app::state::gallery::builder::format::Format;
 use crate::app::state::gallery::builder::outline::Outline;
 use crate::locale::{Language, Localise};
 use netsplit_protocols::Words;
-use netsplit_scenario::Tree;
-use netsplit_scenario::check::Step;
-use netsplit_scenario::file::FileError;
-use netsplit_scenario::file::document::Document;
+use netsplit_run::Tree;
+use netsplit_run::check::Step;
+use netsplit_run::file::FileError;
+use netsplit_run::file::document::Document;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 

@@ -4,8 +4,8 @@ use super::field::Form;
 use crate::app::state::gallery::builder::format::Format;
 use crate::app::state::gallery::builder::{changes, path};
 use netsplit_protocols::words;
-use netsplit_scenario::check::Step;
-use netsplit_scenario::sites::{MOST_SITES, USUAL_LATENCY};
+use netsplit_run::check::Step;
+use netsplit_run::sites::{MOST_SITES, USUAL_LATENCY};
 use netsplit_sim::Latency;
 use yew::prelude::*;
 

@@ -8,9 +8,8 @@ use crate::app::state::gallery::builder::path;
 use crate::locale::keys;
 use netsplit_protocols::subjects::subjects;
 use netsplit_protocols::{About, Bug, Part, Words, words};
-use netsplit_scenario::Tree;
-use netsplit_scenario::internal::Capabilities;
-use netsplit_scenario::settings::{self, SettingForm};
+use netsplit_run::settings::SettingForm;
+use netsplit_run::{Capabilities, Tree, settings};
 use yew::prelude::*;
 
 pub(super) fn section(form: &Form) -> Html {

@@ -10,7 +10,7 @@ use crate::app::state::gallery::builder::faults::{self, COMMON, Kind, Shape, fau
 use crate::app::state::gallery::builder::format::Format;
 use crate::app::state::gallery::builder::path;
 use netsplit_protocols::words;
-use netsplit_scenario::Scenario;
+use netsplit_run::Scenario;
 use yew::prelude::*;
 
 /// The file has the rest.

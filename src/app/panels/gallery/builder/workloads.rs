@@ -7,8 +7,8 @@ use crate::app::state::gallery::builder::changes::{self, length, request};
 use crate::app::state::gallery::builder::format::Format;
 use crate::app::state::gallery::builder::{field_id, path};
 use netsplit_protocols::{Field, FieldKind, OpForm, words};
-use netsplit_scenario::Tree;
-use netsplit_scenario::check::Step;
+use netsplit_run::Tree;
+use netsplit_run::check::Step;
 use yew::prelude::*;
 
 /// The file has the rest.

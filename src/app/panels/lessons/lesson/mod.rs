@@ -19,11 +19,11 @@ use crate::app::state::lessons::predictions::Predictions;
 use crate::app::state::playing::run::CurrentRun;
 use crate::app::state::playing::{context_actions, describe};
 use crate::locale::{Language, word};
+use netsplit_run::lesson::Bilingual;
+use netsplit_run::puzzle::Effect;
 use netsplit_sim::NodeId;
-use netsplit_study::internal::Address;
-use netsplit_study::lesson::internal::code_spans;
-use netsplit_study::lesson::internal::puzzle::Effect;
-use netsplit_study::lesson::{Bilingual, Picking, Piece, pieces, plain};
+use netsplit_teaching::address::Address;
+use netsplit_teaching::lesson::{Picking, Piece, code_spans, pieces, plain};
 use netsplit_text::{Words, told, words};
 use yew::prelude::*;
 
@@ -171,7 +171,6 @@ fn with_values(text: &str, language: Language) -> Html {
     let one = |piece| match piece {
         Piece::Text(text) => html! { { for inline(text) } },
         Piece::Value(value) => Items { names: &[], language }.value(&value, false),
-        _ => Html::default(),
     };
     pieces(text).into_iter().map(one).collect()
 }

@@ -14,7 +14,8 @@ use crate::app::state::lessons::puzzle::{PuzzleState, RuleOn};
 use crate::app::state::playing::run::CurrentRun;
 use crate::app::state::shell::command::Command;
 use crate::locale::Language;
-use netsplit_study::lesson::internal::puzzle::{Hint, PuzzleVerdict, RuleOff, instruction, rule_text, violation};
+use netsplit_run::puzzle::RuleOff;
+use netsplit_teaching::lesson::puzzle::{Hint, PuzzleVerdict, instruction, rule_text, violation};
 use netsplit_text::{Bilingual, Localise, Words, told, words};
 use yew::prelude::*;
 

@@ -12,7 +12,7 @@ use crate::app::state::lessons::lesson::{LessonState, Task};
 use crate::app::state::lessons::puzzle::PuzzleState;
 use crate::app::state::playing::run::CurrentRun;
 use crate::locale::Language;
-use netsplit_study::lesson::internal::puzzle::{Effect, Question};
+use netsplit_run::puzzle::{Effect, Question};
 use netsplit_text::{Localise, Words, told, words};
 use yew::prelude::*;
 

@@ -4,7 +4,7 @@ use crate::app::icons::{Icon, icon};
 use crate::app::state::lessons::puzzle::PuzzleState;
 use crate::app::state::playing::run::CurrentRun;
 use crate::locale::Language;
-use netsplit_study::lesson::internal::puzzle::violation;
+use netsplit_teaching::lesson::puzzle::violation;
 use netsplit_text::{Bilingual, Words, told, words};
 use yew::prelude::*;
 

@@ -14,8 +14,8 @@ use crate::app::state::lessons::practice::log::{self, IN_A_ROW, Log, MIXED, MIXE
 use crate::app::state::lessons::practice::{Mark, Origin, PracticeState};
 use crate::app::state::lessons::progress;
 use crate::locale::{Language, word};
-use netsplit_study::internal::Address;
-use netsplit_study::lesson::plain;
+use netsplit_teaching::address::Address;
+use netsplit_teaching::lesson::plain;
 use netsplit_text::{Bilingual, Words, told, words};
 use yew::prelude::*;
 

@@ -4,7 +4,7 @@ use crate::app::handle::App;
 use crate::app::stage::REASONS;
 use crate::app::state::lessons::practice::PracticeState;
 use netsplit_protocols::picture::PictureKind;
-use netsplit_study::internal::practice::{Form, Picks, Spot};
+use netsplit_teaching::practice::{Form, Picks, Spot};
 use netsplit_text::{Bilingual, told};
 use yew::prelude::*;
 

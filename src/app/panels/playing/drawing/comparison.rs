@@ -4,9 +4,9 @@
 use super::layout::ROW;
 use super::shapes::{circle, label, polyline, rectangle};
 use super::{Editor, Statement};
-use crate::draw::geometry::{Point, point};
-use netsplit_protocols::internal::DiagramKind;
-use netsplit_study::internal::{DrawnEvent, DrawnOrder};
+use netsplit_analysis::drawing::{DrawnEvent, DrawnOrder};
+use netsplit_draw::geometry::{Point, point};
+use netsplit_protocols::DiagramKind;
 use netsplit_text::{Bilingual, told};
 use yew::prelude::*;
 

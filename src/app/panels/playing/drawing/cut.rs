@@ -5,10 +5,10 @@ use super::shapes::{cut_line, rectangle};
 use super::{Editor, Statement, input, wording};
 use crate::app::actions::playing::drawing::move_cut;
 use crate::app::state::shell::command::Command;
-use crate::draw::geometry::{Point, point};
-use netsplit_scenario::internal::drawing::{Position, STEP};
+use netsplit_analysis::drawing::DrawnCrossing;
+use netsplit_draw::geometry::{Point, point};
+use netsplit_run::drawing::{Position, STEP};
 use netsplit_sim::NodeId;
-use netsplit_study::internal::DrawnCrossing;
 use netsplit_text::told;
 use yew::prelude::*;
 

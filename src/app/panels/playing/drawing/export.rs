@@ -3,8 +3,7 @@
 use super::FIGURE;
 use crate::app::browser;
 use crate::app::handle::App;
-use crate::draw::Palette;
-use crate::draw::metrics::Font;
+use netsplit_draw::{Font, Palette};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 

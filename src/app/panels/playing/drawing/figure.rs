@@ -3,12 +3,12 @@
 use super::layout::{ROW, payload_size};
 use super::shapes::{arrow, circle, cut_line, label, polyline, rectangle};
 use super::{Editor, FIGURE, comparison, cut, exercise, wording};
-use crate::draw::geometry::{Point, point};
-use crate::draw::spacetime::lane_tone;
-use netsplit_scenario::internal::drawing::Position;
+use netsplit_analysis::drawing::{ArrowEnd, DrawnArrow, DrawnEvent, EventEffect};
+use netsplit_analysis::picture::tone;
+use netsplit_draw::geometry::{Point, point};
+use netsplit_draw::spacetime::lane_tone;
+use netsplit_run::drawing::Position;
 use netsplit_sim::{NodeId, told};
-use netsplit_study::internal::{ArrowEnd, DrawnArrow, DrawnEvent, EventEffect};
-use netsplit_study::picture::tone;
 use yew::prelude::*;
 
 /// How a message crosses the cut that is shown.

@@ -2,12 +2,12 @@
 
 use super::wording::effect;
 use crate::app::browser;
-use crate::draw::geometry::{Point, Rect, point};
-use crate::draw::metrics::Font;
-use netsplit_protocols::internal::DiagramKind;
-use netsplit_scenario::internal::drawing::{MOST_STEPS, Position};
+use netsplit_analysis::drawing::{Anchor, ArrowEnd, Drawing, DrawnArrow};
+use netsplit_draw::Font;
+use netsplit_draw::geometry::{Point, Rect, point};
+use netsplit_protocols::DiagramKind;
+use netsplit_run::drawing::{MOST_STEPS, Position};
 use netsplit_sim::NodeId;
-use netsplit_study::internal::{Anchor, ArrowEnd, Drawing, DrawnArrow};
 
 /// The height of a row of numbers.
 pub(super) const ROW: f64 = 24.0;
@@ -311,7 +311,7 @@ fn shared_area(one: Rect, other: Rect) -> f64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use netsplit_study::internal::practice::Kind;
+    use netsplit_teaching::practice::Kind;
 
     #[test]
     fn nothing_covers_what_the_messages_of_a_problem_carry() {

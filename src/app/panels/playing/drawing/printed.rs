@@ -3,8 +3,8 @@
 use super::layout::Layout;
 use super::{Editor, figure};
 use crate::app::panels::use_app;
-use netsplit_scenario::internal::drawing::Position;
-use netsplit_study::internal::Drawing;
+use netsplit_analysis::drawing::Drawing;
+use netsplit_run::drawing::Position;
 use std::rc::Rc;
 use yew::prelude::*;
 

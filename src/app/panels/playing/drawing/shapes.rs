@@ -1,7 +1,7 @@
 //! The SVG shapes that the figure and its overlays are made of.
 
 use super::layout::Layout;
-use crate::draw::geometry::Point;
+use netsplit_draw::geometry::Point;
 use yew::prelude::*;
 
 pub(super) fn circle(class: &'static str, at: Point, radius: f64) -> Html {

@@ -1,10 +1,10 @@
 //! The drawing in words: instructions, labels, and what screen readers say.
 
 use super::{Editor, Statement};
-use netsplit_protocols::internal::DiagramKind;
-use netsplit_scenario::internal::drawing::Position;
+use netsplit_analysis::drawing::{ArrowEnd, Drawing, DrawnArrow, DrawnCut, DrawnEvent, EventEffect};
+use netsplit_protocols::DiagramKind;
+use netsplit_run::drawing::Position;
 use netsplit_sim::card::{Item, text};
-use netsplit_study::internal::{ArrowEnd, Drawing, DrawnArrow, DrawnCut, DrawnEvent, EventEffect};
 use netsplit_text::{Bilingual, Localise, Words, told, words};
 use yew::prelude::*;
 

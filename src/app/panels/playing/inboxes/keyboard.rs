@@ -3,7 +3,7 @@
 
 use crate::app::browser;
 use crate::app::stage::INBOXES;
-use netsplit_text::internal::SharedSort;
+use netsplit_text::SharedSort;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;

@@ -11,9 +11,9 @@ use crate::app::panels::use_app;
 use crate::app::panels::widgets::controls::{icon_button, on_command};
 use crate::app::state::shell::command::Command;
 use crate::locale::word;
-use netsplit_study::internal::Address;
-use netsplit_study::internal::{BugRule, bug_rules};
-use netsplit_study::lesson::internal::puzzle_of_bug;
+use netsplit_analysis::{BugRule, bug_rules};
+use netsplit_teaching::address::Address;
+use netsplit_teaching::lesson::puzzle_of_bug;
 use netsplit_text::{Words, told, words};
 use yew::prelude::*;
 

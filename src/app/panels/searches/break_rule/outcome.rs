@@ -10,7 +10,7 @@ use crate::app::state::State;
 use crate::app::state::playing::describe::span;
 use crate::app::state::searches::break_rule::{Phase, RuleTrial, Source};
 use crate::locale::{Language, word};
-use netsplit_scenario::internal::faults::plural_of;
+use netsplit_run::faults::plural_of;
 use netsplit_sim::Time;
 use netsplit_text::{Bilingual, Localise, Words, grouped, told, words};
 use yew::prelude::*;

@@ -10,7 +10,7 @@ use crate::app::panels::widgets::markdown::inline;
 use crate::app::state::playing::run::CurrentRun;
 use crate::locale::word;
 use netsplit_protocols::{Line, Words};
-use netsplit_scenario::script::design;
+use netsplit_run::script::design;
 use yew::prelude::*;
 
 /// While a run plays, a line stays lit for so many wall milliseconds.

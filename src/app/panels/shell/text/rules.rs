@@ -10,10 +10,9 @@ use crate::app::state::playing::context_actions::Act;
 use crate::app::state::playing::describe;
 use crate::app::state::playing::run::CurrentRun;
 use crate::locale::{Language, word};
-use netsplit_explore::internal::{scenario_of_bug, without_bug};
 use netsplit_protocols::{Bug, Invariant};
-use netsplit_scenario::Outcome;
-use netsplit_scenario::internal::expectation_text;
+use netsplit_run::{Outcome, expectation_text};
+use netsplit_search::hunt::{scenario_of_bug, without_bug};
 use netsplit_text::{Words, words};
 use yew::prelude::*;
 

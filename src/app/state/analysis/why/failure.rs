@@ -3,15 +3,15 @@
 use super::{Subject, Why, WhyState, version};
 use crate::app::browser::worker_client::{WorkerClient, WorkerMessage};
 use crate::app::state::playing::run::CurrentRun;
-use crate::draw::Lit;
 use crate::locale::Language;
 use crate::worker::{ExplainNews, ExplainTask, explain_link};
-use netsplit_exchange::internal::Sequence;
-use netsplit_scenario::internal::Capabilities;
-use netsplit_scenario::{Cursor, Session, View};
+use netsplit_analysis::why::{
+    Conflict, DEADLOCK, Explanation, Failure, Story, contradiction_of, story_of, wrong_facts,
+};
+use netsplit_draw::Lit;
+use netsplit_exchange::Sequence;
+use netsplit_run::{Capabilities, Cursor, Session, View};
 use netsplit_sim::NodeId;
-use netsplit_study::internal::{Conflict, Story, contradiction_of, story_of, wrong_facts};
-use netsplit_study::why::{DEADLOCK, Explanation, Failure};
 use netsplit_text::{Bilingual, Words, told, words};
 use std::collections::BTreeMap;
 

@@ -2,11 +2,10 @@
 
 use super::{Subject, Why, WhyState, version};
 use crate::app::state::playing::run::CurrentRun;
-use crate::draw::Lit;
-use netsplit_scenario::Session;
-use netsplit_scenario::internal::Capabilities;
+use netsplit_analysis::why::{Asked, Chain, ChainLink, Needs, Reason, StateField, WriteSearch, passages};
+use netsplit_draw::Lit;
+use netsplit_run::{Capabilities, Session};
 use netsplit_sim::NodeId;
-use netsplit_study::why::{Asked, Chain, ChainLink, Needs, Reason, StateField, WriteSearch, passages};
 
 /// Of so many events it is told what they changed.
 const MOST_TOLD: usize = 200;

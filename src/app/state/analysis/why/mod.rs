@@ -5,11 +5,13 @@ mod field;
 
 use crate::app::browser::worker_client::WorkerClient;
 use crate::app::state::playing::run::CurrentRun;
-use crate::draw::Lit;
 use crate::worker::ExplainTask;
-use netsplit_scenario::Cursor;
+use netsplit_analysis::why::{
+    Answer, Chain, Explanation, Failure, Needs, Passage, StateField, Unanswered, WriteSearch,
+};
+use netsplit_draw::Lit;
+use netsplit_run::Cursor;
 use netsplit_sim::{EventId, NodeId};
-use netsplit_study::why::{Answer, Chain, Explanation, Failure, Needs, Passage, StateField, Unanswered, WriteSearch};
 use netsplit_text::Bilingual;
 
 /// What is asked about.

@@ -1,10 +1,8 @@
 //! The options of a test as people type them. They are those of `netsplit test`, and the browser remembers them.
 
 use crate::app::browser;
-use netsplit_scenario::internal::Additions;
-use netsplit_scenario::program::maelstrom::internal::workload_name;
-use netsplit_scenario::program::maelstrom::{Consistency, Test, Topology, Workload};
-use netsplit_scenario::program::{Nemesis, Options};
+use netsplit_run::program::maelstrom::{Consistency, Test, Topology, Workload, workload_name};
+use netsplit_run::program::{Additions, Nemesis, Options};
 use netsplit_text::{Bilingual, Localise, Words, told, words};
 
 const KEY: &str = "program-options";

@@ -20,9 +20,9 @@ use crate::app::state::playing::run::CurrentRun;
 use crate::locale::ErrorMessage;
 use crate::worker::{Goal, TestOutcome};
 use executor::Executor;
-use netsplit_scenario::program::internal::EventCode;
-use netsplit_scenario::program::{self, Digest, Named};
-use netsplit_scenario::{Cursor, Link, Scenario};
+use netsplit_program::{Digest, EventCode};
+use netsplit_run::program::Named;
+use netsplit_run::{Cursor, Link, Scenario, program};
 use netsplit_sim::{EventId, Time};
 use std::collections::BTreeMap;
 

@@ -2,15 +2,15 @@
 
 use super::outline::Outline;
 use super::path;
-use netsplit_protocols::internal::{DRAWING_SETTINGS, Notation};
 use netsplit_protocols::picture::PictureKind;
+use netsplit_protocols::{DRAWING_SETTINGS, Notation};
 use netsplit_protocols::{FieldKind, OpForm};
-use netsplit_scenario::check::{Step, prefix};
-use netsplit_scenario::file::document::{Document, value, written};
-use netsplit_scenario::file::{self, FileError};
-use netsplit_scenario::{Scenario, Tree};
+use netsplit_run::check::{Step, prefix};
+use netsplit_run::file::FileError;
+use netsplit_run::file::document::{Document, value, written};
+use netsplit_run::{Scenario, Tree, file};
 use netsplit_sim::{Planned, Span};
-use netsplit_text::internal::SharedSort;
+use netsplit_text::SharedSort;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
@@ -194,7 +194,7 @@ pub(crate) fn request(form: &OpForm, is_drawn: bool) -> Tree {
         _ => field.sample,
     };
     let texts: Vec<String> = form.fields.iter().map(|field| drawn(field).to_owned()).collect();
-    netsplit_scenario::form::operation(form, &texts)
+    netsplit_run::form::operation(form, &texts)
 }
 
 /// Adds a workload of the protocol's first two kinds of request, and a client if there is none.
@@ -248,7 +248,8 @@ pub(crate) fn literal(written: &str) -> Tree {
 mod tests {
     use super::*;
     use crate::app::state::gallery::builder::faults;
-    use netsplit_scenario::catalogue::{self, SCRIPT};
+    use netsplit_run::catalogue;
+    use netsplit_run::catalogue::SCRIPT;
 
     fn sites(document: &Document) -> String {
         document.get(&path!["network", "sites"]).map(written).unwrap_or_default().replace(['"', ' '], "")

@@ -3,11 +3,11 @@
 use super::changes::{Changed, length, literal, request, span_at, text};
 use super::outline::Outline;
 use super::path;
+use netsplit_conditions::SECOND_NAMES;
 use netsplit_protocols::About;
-use netsplit_query::internal::SECOND_NAMES;
-use netsplit_scenario::Tree;
-use netsplit_scenario::file::document::Document;
-use netsplit_scenario::internal::faults::{self, Fault};
+use netsplit_run::faults::Fault;
+use netsplit_run::file::document::Document;
+use netsplit_run::{Tree, faults};
 use netsplit_sim::Span;
 
 /// What an entry says besides its time.
@@ -133,7 +133,7 @@ fn usual(document: &Document, kind: &Kind, node: Option<Tree>) -> Vec<(&'static 
         Shape::Clock => with(node, "offset", text("100ms")),
         Shape::Disk => with(node, "write", text("20ms")),
         Shape::Request => {
-            let client = netsplit_scenario::names::clients(outline.about, &outline.scenario).next();
+            let client = netsplit_run::names::clients(outline.about, &outline.scenario).next();
             let op = outline.about.ops.first().map_or(text(""), |form| request(form, false));
             with(client.map_or(node, |client| nth(client.index())), "op", op)
         }

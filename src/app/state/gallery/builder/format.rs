@@ -1,7 +1,7 @@
 //! How a value of the file is written in a field of the form, and read from it.
 
-use netsplit_scenario::Tree;
-use netsplit_scenario::file::document::{value, written};
+use netsplit_run::Tree;
+use netsplit_run::file::document::{value, written};
 use netsplit_sim::Span;
 
 /// The kind of a field. What does not fit goes into the file as a text, and the file's reader says what it expects.

@@ -6,10 +6,10 @@ pub(crate) mod faults;
 pub(crate) mod format;
 pub(crate) mod outline;
 
-use netsplit_scenario::check::Step;
-use netsplit_scenario::file::document::Document;
-use netsplit_scenario::file::{self, FileError};
-use netsplit_scenario::program;
+use netsplit_run::check::Step;
+use netsplit_run::file::FileError;
+use netsplit_run::file::document::Document;
+use netsplit_run::{file, program};
 use outline::Outline;
 use std::rc::Rc;
 
@@ -18,7 +18,7 @@ const REMEMBERED: usize = 100;
 
 /// A path through a scenario file: `path!["timeline", 2, "at"]`.
 macro_rules! file_path {
-    ($($step:expr),+) => { [$(netsplit_scenario::check::Step::from($step)),+] };
+    ($($step:expr),+) => { [$(netsplit_run::check::Step::from($step)),+] };
 }
 pub(crate) use file_path as path;
 

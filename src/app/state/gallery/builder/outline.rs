@@ -1,14 +1,14 @@
 //! What a form needs to know of a file's protocol, even while the rest of the file has a mistake.
 
 use super::path;
+use netsplit_program::PROGRAM;
 use netsplit_protocols::About;
-use netsplit_scenario::catalogue::{self, SCRIPT};
-use netsplit_scenario::check::{self, MOST_NODES};
-use netsplit_scenario::file::document::Document;
-use netsplit_scenario::program::PROGRAM;
-use netsplit_scenario::sites::MOST_SITES;
-use netsplit_scenario::{Scenario, Tree, names};
-use netsplit_text::internal::CollectMap;
+use netsplit_run::catalogue::SCRIPT;
+use netsplit_run::check::MOST_NODES;
+use netsplit_run::file::document::Document;
+use netsplit_run::sites::MOST_SITES;
+use netsplit_run::{Scenario, Tree, catalogue, check, names};
+use netsplit_text::CollectMap;
 
 /// A file's protocol, with its nodes and settings.
 pub(crate) struct Outline {

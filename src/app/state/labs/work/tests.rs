@@ -139,7 +139,7 @@ fn a_deletion_takes_only_what_it_names() {
 
 /// A file of the release 6d28bc5a, after a teacher's course was used at this address.
 fn released(name: &str) -> (String, Site) {
-    let path = format!("{}/../tools/released/tests/release_6d28bc5a/{name}", env!("CARGO_MANIFEST_DIR"));
+    let path = format!("{}/../tests/stored/release_6d28bc5a/{name}", env!("CARGO_MANIFEST_DIR"));
     (std::fs::read_to_string(path).unwrap(), Site::at("http://127.0.0.1:42011/autumn/", false))
 }
 

@@ -6,9 +6,9 @@ use super::progress;
 use crate::app::browser::load::Load;
 use crate::app::browser::site_files;
 use crate::locale::ErrorMessage;
-use netsplit_scenario::course::{Course, Section};
-use netsplit_scenario::file;
-use netsplit_study::internal::{Address, AddressError, SitePath};
+use netsplit_run::course::{Course, Section};
+use netsplit_run::file;
+use netsplit_teaching::address::{Address, AddressError, SitePath};
 use std::rc::Rc;
 
 /// A course file with its items in one row.
@@ -53,7 +53,7 @@ impl Listing {
     }
 
     pub fn built_in() -> Listing {
-        Listing::new(None, netsplit_study::internal::course::built_in())
+        Listing::new(None, netsplit_teaching::course::built_in())
     }
 
     /// The site's labs, which are listed like any course.

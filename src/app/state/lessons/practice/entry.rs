@@ -1,6 +1,6 @@
 //! What the reader has picked or typed, before it is an answer.
 
-use netsplit_study::internal::practice::{Answer, Form, Picks};
+use netsplit_teaching::practice::{Answer, Form, Picks};
 use netsplit_text::{Bilingual, told};
 use serde::{Deserialize, Serialize};
 

@@ -2,10 +2,10 @@
 //! can simply be joined.
 
 use crate::app::state::labs::sites;
-use netsplit_study::internal::Address;
-use netsplit_study::internal::course::Chapter;
-use netsplit_study::internal::practice::{KINDS, Kind, Size};
-use netsplit_text::internal::SharedSort;
+use netsplit_teaching::address::Address;
+use netsplit_teaching::course::Chapter;
+use netsplit_teaching::practice::{KINDS, Kind, Size};
+use netsplit_text::SharedSort;
 
 /// Its key in the browser's storage. Each answer is a word: `KIND,SEED,right,SECONDS,ITEM`.
 const KEY: &str = "practice";

@@ -2,9 +2,9 @@
 
 use super::log::MIXED;
 use crate::app::state::lessons::course::Listing;
-use netsplit_study::internal::Address;
-use netsplit_study::internal::course::Chapter;
-use netsplit_study::internal::practice::{Kind, Size};
+use netsplit_teaching::address::Address;
+use netsplit_teaching::course::Chapter;
+use netsplit_teaching::practice::{Kind, Size};
 
 /// The kind and the size of a chapter's problem after those that were `asked`. In a course that lists no kinds beside the item,
 /// they are those of Netsplit's own. `chance`, from 0 to below 1, chooses among the kinds that were asked least often.
@@ -40,8 +40,8 @@ fn kinds(listing: &Listing, chapter: &'static Chapter) -> Option<(Vec<&'static K
 #[cfg(test)]
 mod tests {
     use super::*;
-    use netsplit_scenario::file;
-    use netsplit_study::internal::course::CHAPTERS;
+    use netsplit_run::file;
+    use netsplit_teaching::course::CHAPTERS;
 
     #[test]
     fn a_chapter_mixes_its_kinds_with_those_that_its_course_has_taught() {

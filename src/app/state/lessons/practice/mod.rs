@@ -8,14 +8,14 @@ pub(crate) mod mixed;
 
 use crate::app::browser::RunStorage;
 use crate::app::state::playing::run::CurrentRun;
-use crate::draw::Asked;
 use entry::{Complaint, Entry};
-use netsplit_scenario::internal::drawing::Position;
-use netsplit_scenario::{Session, file};
+use netsplit_draw::Asked;
+use netsplit_run::drawing::Position;
+use netsplit_run::{Session, file};
 use netsplit_sim::digest::digest;
-use netsplit_study::internal::Address;
-use netsplit_study::internal::practice::{Answer, Explanation, Form, Kind, Problem, Scene, Spot, of_drawing};
-use netsplit_study::lesson::internal::notes::PlacedNote;
+use netsplit_teaching::address::Address;
+use netsplit_teaching::lesson::notes::PlacedNote;
+use netsplit_teaching::practice::{Answer, Explanation, Form, Kind, Problem, Scene, Spot, of_drawing};
 use netsplit_text::Bilingual;
 use serde::{Deserialize, Serialize};
 

@@ -1,10 +1,10 @@
 //! Reads the moves of a run from its trace, so that a link or a file shows them as the person who made them saw them.
 
 use super::CurrentRun;
-use netsplit_scenario::internal::by_hand::only_paces;
+use netsplit_analysis::picture::diagram::is_client;
+use netsplit_run::by_hand::only_paces;
 use netsplit_sim::trace::{EventRow, FaultRow, What};
 use netsplit_sim::{EventId, InterventionKind, NodeId};
-use netsplit_study::picture::internal::diagram::is_client;
 use std::ops::Range;
 
 /// While the run plays, the result of a move stays for so many seconds of watching.

@@ -1,9 +1,9 @@
 //! The faults and the failure of a scenario without notes, and the way to the next one.
 
 use super::{CurrentRun, MOST_AT_ONCE};
-use netsplit_scenario::internal::is_sandbox;
-use netsplit_scenario::{Cursor, Progress, Session, open_unhashed};
-use netsplit_study::internal::{Milestone, milestones};
+use netsplit_analysis::{Milestone, milestones};
+use netsplit_run::sandbox::is_sandbox;
+use netsplit_run::{Cursor, Progress, Session, open_unhashed};
 
 /// Between two looks at the clock, this many events are played.
 const BATCH: u32 = 256;

@@ -13,21 +13,21 @@ mod start_time;
 
 use crate::app::state::editor::run_code::RunCode;
 use crate::app::state::searches::breakpoints::Breakpoints;
-use crate::draw::{CutLine, Language, Showing};
 use milestones::Milestones;
 pub(crate) use moves::Undone;
+use netsplit_draw::{CutLine, Language, Showing};
 use netsplit_exchange::{Export, ExportFormat};
+use netsplit_program::EventCode;
 use netsplit_protocols::{About, Role};
-use netsplit_scenario::branches::{self, Branches};
-use netsplit_scenario::internal::offers::Offers;
-use netsplit_scenario::internal::{Capabilities, get_ready, is_sandbox};
-use netsplit_scenario::link::{Link, Selection, View};
-use netsplit_scenario::open::{self, Verdict};
-use netsplit_scenario::program::internal::EventCode;
-use netsplit_scenario::session::{Cursor, NodeNow, Session};
-use netsplit_scenario::{Scenario, Tree, Unplayable, file};
+use netsplit_run::branches::Branches;
+use netsplit_run::offers::Offers;
+use netsplit_run::sandbox::{get_ready, is_sandbox};
+use netsplit_run::{
+    Capabilities, Cursor, Link, NodeNow, Scenario, Selection, Session, Tree, Unplayable, Verdict, View, branches, file,
+    open,
+};
 use netsplit_sim::{EventId, MsgId, MsgName, NodeId, Planned, Prominence, Span, Time, Violation};
-use netsplit_study::lesson::internal::Direction;
+use netsplit_teaching::lesson::Direction;
 use notes::RunNotes;
 use pictures::Pictures;
 use roles::Roles;

@@ -1,10 +1,8 @@
 //! What a person does to the run: interventions, which may take it over from its scenario, and their undoing.
 
 use super::CurrentRun;
-use netsplit_scenario::internal::by_hand;
-use netsplit_scenario::{Recorded, Refusal, Tree, Unplayable, branches};
-use netsplit_sim::internal::{Control, PlanPart};
-use netsplit_sim::{EventId, Intervention, Planned};
+use netsplit_run::{Recorded, Refusal, Tree, Unplayable, branches, by_hand};
+use netsplit_sim::{Control, EventId, Intervention, PlanPart, Planned};
 
 /// What an undo has taken back.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -3,12 +3,12 @@
 
 use super::{CurrentRun, NORMAL, SPEEDS, Standing};
 use crate::app::browser::load::Load;
+use netsplit_analysis::why::Failure;
 use netsplit_protocols::picture::PictureKind;
-use netsplit_scenario::{Cursor, Progress, Scenario, Session, Tree};
+use netsplit_run::{Cursor, Progress, Scenario, Session, Tree};
 use netsplit_sim::{Planned, Span, Time};
-use netsplit_study::internal::best_scenarios;
-use netsplit_study::lesson::internal::notes::{Notes, PlacedNote, begin, place};
-use netsplit_study::why::Failure;
+use netsplit_teaching::best_scenarios;
+use netsplit_teaching::lesson::notes::{Notes, PlacedNote, begin, place};
 use netsplit_text::Bilingual;
 use std::rc::Rc;
 

@@ -2,12 +2,12 @@
 
 use super::CurrentRun;
 use super::notes::Source;
-use netsplit_scenario::file::FileError;
-use netsplit_scenario::internal::edits::undone;
-use netsplit_scenario::internal::notes::SearchResult;
-use netsplit_scenario::{Cursor, Scenario};
-use netsplit_study::internal::best_scenarios;
-use netsplit_study::lesson::internal::notes::{Notes, read};
+use netsplit_run::edits::undone;
+use netsplit_run::file::FileError;
+use netsplit_run::notes::SearchResult;
+use netsplit_run::{Cursor, Scenario};
+use netsplit_teaching::best_scenarios;
+use netsplit_teaching::lesson::notes::{Notes, read};
 use std::rc::Rc;
 
 /// The bit of a link's panels that says that its notes are being read.

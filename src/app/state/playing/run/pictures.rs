@@ -1,10 +1,9 @@
 //! The large pictures that a run has, and which of them is shown.
 
 use super::CurrentRun;
+use netsplit_analysis::picture::{BeforeCrashes, Logs, has_logs, named_kind, own as own_picture, own_kind};
 use netsplit_protocols::picture::PictureKind;
-use netsplit_scenario::Session;
-use netsplit_scenario::internal::Capabilities;
-use netsplit_study::picture::internal::{BeforeCrashes, Logs, has_logs, named_kind, own as own_picture, own_kind};
+use netsplit_run::{Capabilities, Session};
 use std::cell::Cell;
 
 /// From this bit on, three bits of a link's panels say which picture somebody chose: its place among all, from 1.

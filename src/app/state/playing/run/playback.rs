@@ -3,11 +3,11 @@
 use super::{CurrentRun, LONGEST_FRAME};
 use crate::app::state::searches::breakpoints::Ending;
 use crate::locale::{Language, word};
-use netsplit_scenario::Selection;
-use netsplit_scenario::internal::{is_intro, is_sandbox};
-use netsplit_scenario::session::{Cursor, Progress};
+use netsplit_analysis::find::{Query, Way};
+use netsplit_run::gallery::is_intro;
+use netsplit_run::sandbox::is_sandbox;
+use netsplit_run::{Cursor, Progress, Selection};
 use netsplit_sim::{Span, Time};
-use netsplit_study::find::{Query, Way};
 
 /// Between two looks at the clock, this many events are played.
 const BATCH: u32 = 256;

@@ -1,8 +1,8 @@
-//! Requests that are ready to be sent with one click. [`Offers`](netsplit_scenario::internal::offers::Offers) finds them.
+//! Requests that are ready to be sent with one click. [`Offers`](netsplit_run::offers::Offers) finds them.
 
 use super::CurrentRun;
 use netsplit_protocols::OpForm;
-use netsplit_scenario::Tree;
+use netsplit_run::Tree;
 use netsplit_sim::NodeId;
 
 impl CurrentRun {

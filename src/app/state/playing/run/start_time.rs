@@ -1,11 +1,11 @@
 //! Where a scenario begins to play, so that nobody waits for something to happen.
 
 use super::LEAD_IN;
-use netsplit_scenario::internal::is_intro;
-use netsplit_scenario::{Scenario, Unplayable, open_unhashed};
+use netsplit_analysis::moments::key_time;
+use netsplit_analysis::picture::{PictureHistory, of_kind, opening};
+use netsplit_run::gallery::is_intro;
+use netsplit_run::{Scenario, Unplayable, open_unhashed};
 use netsplit_sim::Time;
-use netsplit_study::moments::key_time;
-use netsplit_study::picture::internal::{PictureHistory, of_kind, opening};
 
 /// An intro's picture is looked at for so many seconds.
 const LONGEST_WAIT: u64 = 10;
@@ -35,7 +35,7 @@ pub(super) fn of(scenario: &Scenario) -> Result<Time, Unplayable> {
 
 #[cfg(test)]
 mod tests {
-    use netsplit_scenario::gallery;
+    use netsplit_run::gallery;
 
     #[test]
     fn an_intro_skips_only_a_still_start() {

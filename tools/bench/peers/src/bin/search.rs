@@ -1,9 +1,9 @@
 //! Compares exhaustive exploration with the `stateright` crate, on the same processes, requests and limits.
 
 use netsplit_peers::model::{self, Cluster, Role, role};
-use netsplit_explore::space::{Bounds, Explored, shared};
+use netsplit_search::space::{Bounds, Explored, shared};
 use netsplit_protocols::{Bugs, Cast, Entry, paxos, raft, shared::kv, two_phase_commit as commit};
-use netsplit_scenario::{Scenario, Tree};
+use netsplit_run::{Scenario, Tree};
 use netsplit_sim::{Intervention, Moment, NodeId, Planned, Protocol};
 use std::sync::Arc;
 use std::time::Instant;

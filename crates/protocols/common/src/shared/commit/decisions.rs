@@ -5,7 +5,7 @@
 
 use super::log::Record;
 use super::{Outcome, Txn};
-use crate::internal::transactions::txn_name;
+use crate::transactions::txn_name;
 use netsplit_sim::digest::StateHasher;
 use netsplit_sim::ordered::Map;
 use netsplit_sim::{EventId, Evidence, NodeId, Protocol, Scene, Violation, told};

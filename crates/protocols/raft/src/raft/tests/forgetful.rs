@@ -2,8 +2,8 @@
 
 use netsplit_common::shared::kv;
 use netsplit_common::{Bugs, Cast};
-use netsplit_raft::internal::{disk_mut, state_machine_mut};
 use netsplit_raft::raft::{Config, Disk, Invariants, Msg, Op, Raft, Server, Settings, StateMachine, Timer, View};
+use netsplit_raft::{disk_mut, state_machine_mut};
 use netsplit_sim::{
     Cx, Face, History, Intervention, Network, OpId, Process, Seat, Seed, Setup, Span, Step, Time, Topology, Trace,
 };

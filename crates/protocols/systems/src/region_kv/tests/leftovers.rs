@@ -72,7 +72,7 @@ impl Alone {
     fn ask(&mut self, request: Request) -> Answer {
         let call = Call { id: OpId(0), nth: 1, attempt: 1 };
         match self.0.run(&Command::Request { version: 1, client: NodeId(9), call, request }, &self.1) {
-            netsplit_systems::internal::RegionOutcome::Answer(.., answer) => answer,
+            netsplit_systems::region_kv::RegionOutcome::Answer(.., answer) => answer,
             other => panic!("{other:?}"),
         }
     }

@@ -1,0 +1,44 @@
+//! Analyses of runs: performance, causes, comparisons, sweeps over seeds and parameters, transcripts and lessons. Every
+//! module sees a run through [`netsplit_run::Session`], and reaches further details only through
+//! [`recorded`](netsplit_run::Session::recorded).
+
+pub mod assumptions;
+mod bodies;
+mod bug_rules;
+pub mod compare;
+mod conclusion;
+pub mod curve;
+mod displaced;
+pub mod drawing;
+mod dropped;
+pub mod find;
+mod find_error;
+mod find_remark;
+pub mod flaws;
+mod key_names;
+mod milestones;
+mod misses;
+pub mod moments;
+mod narration;
+pub mod performance;
+pub mod picture;
+pub mod replay;
+pub mod steps;
+pub mod tag;
+pub mod tolerance;
+pub mod transcript;
+mod variant;
+pub mod vary;
+pub mod why;
+
+pub use bodies::{Bodies, message_text};
+pub use bug_rules::{BugRule, bug_rules};
+pub use conclusion::Conclusion;
+pub use displaced::{NUMBERING_FIELDS, displaced_fault};
+pub use find_error::{error_in, find_error};
+pub use find_remark::find_remark;
+pub use key_names::{PART_NAMES, SETTING_NAMES};
+pub use milestones::{Milestone, MilestoneKind, milestones};
+pub use misses::{Miss, misses};
+pub use narration::narrate;
+pub use variant::variant_name;

@@ -1,0 +1,138 @@
+//! Replays a run for a search, and measures the work that a run takes.
+
+use crate::flaws::{Flaw, FlawKind, kinds, unfinished_kind};
+use crate::tolerance::excess::is_out_of_order;
+use netsplit_run::session::{Progress, Recorded, Session};
+use netsplit_run::{Scenario, program};
+use netsplit_sim::trace::FaultRow;
+use netsplit_sim::{EventId, InterventionKind, NodeId, Span, Time, Trace};
+use std::collections::BTreeMap;
+
+/// So many steps of a script take about as long as a plain event.
+const STEPS: u64 = 64;
+/// An intervention is checked and converted, which takes about as long as so many events.
+const INTERVENTION: u64 = 4;
+/// Opening a run and judging it take about as long as so many events.
+const OPENING: u64 = 300;
+/// Starting a program at one node takes about this much work.
+const PROGRAM_START: u64 = 5_000;
+
+/// The work that a run has taken so far, in plain events. Searches use it in place of processor time, because it is the
+/// same on every machine.
+pub fn work(session: &dyn Session) -> u64 {
+    let steps = match session.recorded() {
+        Recorded::Run(run) => run.steps().unwrap_or(0),
+        Recorded::Log(_) => 0,
+    };
+    let entries = session.scenario().timeline.len() + session.interventions().len();
+    OPENING + u64::from(session.trace().len()) + steps / STEPS + INTERVENTION * entries as u64
+}
+
+/// The work of starting the programs of a run, which [`work`] leaves out.
+pub fn work_of_start(scenario: &Scenario) -> u64 {
+    program::test_of(scenario).map_or(0, |test| PROGRAM_START * u64::from(test.nodes))
+}
+
+/// What a run is held to.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Judge {
+    /// The protocol's invariants.
+    Invariants,
+    /// What the scenario expects and the store promises as well.
+    Everything,
+}
+
+/// What came of replaying a run.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Replay {
+    pub at: Option<Time>,
+    pub events: u32,
+    pub work: u64,
+    /// The most nodes that were crashed or paused at once.
+    pub(super) down: usize,
+    /// Whether a message overtook another, although the protocol needs them in order.
+    pub(super) breaks_fifo: bool,
+}
+
+impl Replay {
+    /// A run that was played, and when it showed what is looked for, if it did.
+    pub fn of(session: &dyn Session, at: Option<Time>) -> Replay {
+        let breaks_fifo = at.is_some() && session.scenario().tolerates().fifo && is_out_of_order(session.trace());
+        Replay {
+            at,
+            events: session.cursor().events,
+            work: work(session),
+            down: most_down(session.trace()),
+            breaks_fifo,
+        }
+    }
+    /// A run of which only that time is known.
+    pub fn at(at: Option<Time>) -> Replay {
+        Replay { at, ..Replay::default() }
+    }
+}
+
+/// Updates the nodes that are crashed or paused. Each has the intervention that brings it back.
+pub fn track_down(down: &mut BTreeMap<NodeId, InterventionKind>, fault: &FaultRow) {
+    for node in &fault.aim.nodes {
+        match fault.kind {
+            InterventionKind::Crash | InterventionKind::Wipe => _ = down.insert(*node, InterventionKind::Restart),
+            InterventionKind::Pause => _ = down.entry(*node).or_insert(InterventionKind::Resume),
+            kind if down.get(node) == Some(&kind) => _ = down.remove(node),
+            _ => {}
+        }
+    }
+}
+
+fn most_down(trace: &Trace) -> usize {
+    let (mut down, mut most) = (BTreeMap::new(), 0);
+    for fault in trace.faults() {
+        track_down(&mut down, fault);
+        most = most.max(down.len());
+    }
+    most
+}
+
+/// Plays a run, and says when it has this flaw, if that is its first. The events are taken from `budget`.
+pub fn fails_at(session: &mut dyn Session, flaw: &Flaw, budget: &mut u32) -> Option<Time> {
+    let failure = failure_of(session, flaw, *budget);
+    *budget = budget.saturating_sub(session.cursor().events);
+    failure.map(|(at, _)| at)
+}
+
+/// Like [`fails_at`], with the flaw's kind.
+pub fn failure_of(session: &mut dyn Session, flaw: &Flaw, budget: u32) -> Option<(Time, FlawKind)> {
+    let judge = if flaw.is_final() { Judge::Invariants } else { Judge::Everything };
+    let (event, kind) = first_flaw_kind(session, budget, judge).0?;
+    let at = session.trace().event(event)?.at;
+    (Flaw::from(kind.clone()) == *flaw).then_some((at, kind))
+}
+
+/// Plays a run to its first flaw. The second value says whether the verdict is unknown.
+pub fn first_flaw_kind(session: &mut dyn Session, budget: u32, judge: Judge) -> (Option<(EventId, FlawKind)>, bool) {
+    let until = session.scenario().until;
+    match session.advance(until, budget) {
+        Progress::Violated if crate::flaws::doubt(session).is_some() => (None, true),
+        Progress::Violated => {
+            let first = session.violations().first();
+            (first.map(|violation| (violation.event, FlawKind::Invariant(violation.invariant))), false)
+        }
+        Progress::Full => (unfinished_kind(session, until), false),
+        Progress::Reached if judge == Judge::Everything => {
+            let (failures, unknown): (Vec<_>, Vec<_>) =
+                kinds(session, None).into_iter().partition(|(_, it)| it.is_refutation());
+            let undecided = failures.is_empty() && !unknown.is_empty();
+            (failures.into_iter().next(), undecided)
+        }
+        Progress::Reached | Progress::Paused => (None, false),
+    }
+}
+
+/// A find goes on for this long after its failure.
+pub const AFTER_FAILURE: Span = Span::millis(100);
+
+/// Ends a scenario soon after a moment, without what it plans for later.
+pub fn cut_short(scenario: &mut Scenario, end: Time) {
+    scenario.timeline.retain(|planned| planned.when.at <= end);
+    scenario.until = scenario.until.min(end + AFTER_FAILURE);
+}

@@ -1,0 +1,29 @@
+//! What is asked of runs.
+
+mod bodies;
+mod branches;
+mod by_hand;
+mod causality;
+mod compare;
+mod conclusion;
+mod current_request;
+mod deadlines;
+mod drawing;
+mod explanations;
+mod find;
+mod gallery;
+mod golden;
+mod grids;
+mod labels;
+mod levels;
+mod liars;
+mod logs;
+mod narration;
+mod performance;
+mod phases;
+mod pipelines;
+mod ruler;
+mod textbook;
+mod true_pictures;
+mod verdicts;
+mod why;

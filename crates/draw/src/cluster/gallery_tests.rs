@@ -1,0 +1,260 @@
+//! Lays out every scenario of the gallery at its key moment, and every step of every lesson, on each screen and in both
+//! languages.
+
+use super::cards::Form;
+use super::*;
+use crate::Now;
+use crate::fixture::{glance, look};
+use crate::phrase::Phrase;
+use netsplit_analysis::moments::go_to_key_moment;
+use netsplit_protocols::picture::{PictureKind, first_value};
+use netsplit_run::{Session, gallery, open_unhashed};
+use netsplit_sim::card::{Item, RowKind};
+use netsplit_sim::{Intervention, Time};
+use netsplit_teaching::lesson;
+
+/// The least canvas of the cluster in a window of 1440x900, in present mode at 1280x720, and on a telephone of 390x844.
+/// Present mode enlarges the canvas; its size is the one before that. tests/e2e/room.spec.mjs reads these sizes, and holds
+/// that the page gives the cluster that much.
+pub(super) const CANVASES: [(f64, f64); 3] = [(840.0, 517.0), (578.0, 400.0), (390.0, 440.0)];
+
+/// What is wrong with the picture of a run at its cursor.
+fn flaws(session: &dyn Session, direction: &Direction) -> Vec<String> {
+    let mut found = untrue_values(session);
+    for ((width, height), lang) in CANVASES.into_iter().flat_map(|it| [(it, Language::En), (it, Language::Zh)]) {
+        let (mut view, mut now) = (ClusterView::new(), Now::default());
+        now.direct(direction, session, lang);
+        now.look(session);
+        view.layout(width, height, session);
+        view.frame(&Glance { lang, calm: true, ..glance(session, &now, 0.0) });
+        let mut all = overlaps(&view);
+        all.extend(cut_texts(&view));
+        all.extend(needless(&view));
+        all.extend(wrong_areas(&view));
+        all.extend(folded_siblings(&view));
+        all.extend(unlabelled_messages(&view, session));
+        if session.names().len() <= 6 && !matches!(view.detail, Detail::Cards(_)) {
+            all.push(format!("no room for cards that need {:?}", view.demand));
+        }
+        found.extend(all.into_iter().take(1).map(|flaw| format!("{width}x{height} {lang:?}: {flaw}")));
+    }
+    found
+}
+
+fn overlaps(view: &ClusterView) -> Vec<String> {
+    // The box of a disc has empty corners.
+    let solid = |rect: Rect| if view.detail == Detail::Discs { rect.grown(-0.15 * rect.size.x) } else { rect };
+    let nodes = view.shown().map(|node| (format!("{node:?}"), solid(view.rect(node).unwrap())));
+    let pills = view.pills.pills.iter().map(|pill| (pill.spot.tag.name.to_owned(), pill.rect));
+    let captions = view.captions().map(|caption| (format!("\"{}\"", written(&caption.phrase)), caption.rect));
+    let boxes: Vec<(String, Rect)> = nodes.chain(pills).chain(captions).collect();
+    let picture = Rect::from_corner(Point::default(), view.size).grown(0.5);
+    let mut found = Vec::new();
+    for (nth, (name, rect)) in boxes.iter().enumerate() {
+        if !picture.contains(rect.corner()) || !picture.contains(rect.at(1.0, 1.0)) {
+            found.push(format!("{name} leaves the picture"));
+        }
+        let covered = boxes[nth + 1..].iter().filter(|(_, other)| rect.overlaps(*other));
+        found.extend(covered.map(|(other, _)| format!("{name} overlaps {other}")));
+    }
+    found
+}
+
+/// A partition presses cards together. Some message still shows its content, if any carries a value.
+fn unlabelled_messages(view: &ClusterView, session: &dyn Session) -> Option<String> {
+    let mail = picture::in_flight(session, &|id| view.mail.spots.iter().any(|spot| spot.id == id));
+    let carries = mail.iter().any(|(_, content)| !content.is_heartbeat && first_value(&content.items).is_some());
+    let is_due = carries && !view.partition.is_empty() && matches!(view.detail, Detail::Cards(_));
+    (is_due && view.pills.pills.is_empty()).then(|| "no message shows its content".to_owned())
+}
+
+pub(super) fn written(phrase: &Phrase) -> String {
+    phrase.pieces.iter().map(|piece| piece.text.as_str()).collect::<Vec<_>>().join(" ")
+}
+
+fn cut_texts(view: &ClusterView) -> Vec<String> {
+    let lines = || view.texts.iter().flat_map(|text| &text.lines);
+    let phrases = lines().map(|line| &line.phrase).chain(view.pills.pills.iter().map(|pill| &pill.phrase));
+    let phrases = phrases.chain(view.captions().map(|caption| &caption.phrase)).filter(|phrase| phrase.is_cut);
+    let words = lines().map(|line| &line.label).chain(view.texts.iter().map(|text| &text.name));
+    let texts = phrases.map(written).chain(words.filter(|word| word.ends_with('…')).cloned());
+    texts.map(|text| format!("cut: {text}")).collect()
+}
+
+/// Empty rows, and a second pill for one broadcast.
+fn needless(view: &ClusterView) -> Vec<String> {
+    let lines = view.texts.iter().flat_map(|text| &text.lines);
+    let empty = lines.filter(|line| line.phrase.pieces.iter().all(|piece| piece.text == "–"));
+    let pills = &view.pills.pills;
+    let said =
+        |pill: &pills::Pill| (pill.spot.name.from, pill.spot.tag, pill.spot.lie, view.pills.content(pill.spot.id));
+    let twice = pills.iter().filter(|pill| pills.iter().filter(|other| said(other) == said(pill)).count() > 1);
+    let twice = twice.map(|pill| format!("two pills say {}", written(&pill.phrase)));
+    empty.map(|line| format!("the row {:?} is empty", line.label)).chain(twice).collect()
+}
+
+/// Nodes that lie within the area of a quorum or on the ground of a side, and do not belong there; or the reverse.
+fn wrong_areas(view: &ClusterView) -> Vec<String> {
+    let is_wrong = |node: &NodeId| {
+        let Some(at) = view.rect(*node).map(|rect| rect.middle) else { return false };
+        view.areas.iter().any(|it| crate::area::encloses(&it.outline, at) != it.members.contains(node))
+            || view.sides.division.side_at(at) != view.partition.get(node.index()).copied()
+    };
+    view.ids().filter(is_wrong).map(|node| format!("{node:?} is in the wrong area")).collect()
+}
+
+/// Rows with two values of one key that show no such pair.
+fn folded_siblings(view: &ClusterView) -> Vec<String> {
+    let mut found = Vec::new();
+    for (data, text) in view.cards.nodes.iter().zip(&view.texts).filter(|_| matches!(view.detail, Detail::Cards(2..))) {
+        for (number, shown) in data.rows.iter().enumerate().filter(|(_, shown)| shown.row.kind == RowKind::Keys) {
+            let lines = text.lines.iter().filter(|line| line.row == Some(number));
+            let written: Vec<&String> = lines.flat_map(|line| &line.phrase.pieces).map(|piece| &piece.text).collect();
+            let siblings = |pair: &[Item]| match pair {
+                [Item::Value(a), Item::Value(b)] if a.key == b.key => Some([a, b].map(|it| picture::value_text(it).en)),
+                _ => None,
+            };
+            let pairs: Vec<[String; 2]> = shown.row.items.windows(2).filter_map(siblings).collect();
+            let is_shown = |pair: &[String; 2]| pair.iter().all(|value| written.contains(&value));
+            if !written.is_empty() && !pairs.is_empty() && !pairs.iter().any(is_shown) {
+                found.push(format!("the siblings {pairs:?} are folded"));
+            }
+        }
+    }
+    found
+}
+
+/// The values of stores and logs on a card that are nowhere in the state of its node.
+fn untrue_values(session: &dyn Session) -> Vec<String> {
+    let mut found = Vec::new();
+    for (node, card) in picture::cards(session).iter().enumerate().take(12) {
+        let state = session.state(NodeId(node as u16)).unwrap();
+        let state = format!("{} {}", state.durable, state.volatile.unwrap_or_default());
+        for item in card.rows.iter().flat_map(|row| &row.items).flat_map(Item::parts) {
+            let Item::Value(value) = item else { continue };
+            let held = |text: &str| state.contains(&format!("\"{text}\"")) || state.contains(&format!(":{text}"));
+            // A transaction keeps no balance for an account that nobody has written: that has the one of the settings.
+            let is_unwritten = |key: &String| state.contains(&format!("\"{key}\":null"));
+            if !value.neutral && value.key.as_ref().is_some_and(|key| !is_unwritten(key)) && !held(&value.text) {
+                found.push(format!("{} shows {value}, which it does not hold", session.names()[node]));
+            }
+        }
+    }
+    found
+}
+
+#[test]
+fn every_scenario_shows_its_data_without_overlaps_or_cut_values() {
+    let mut found = Vec::new();
+    for entry in gallery::entries() {
+        let mut session = open_unhashed(entry.scenario().unwrap()).unwrap();
+        go_to_key_moment(&mut *session);
+        found.extend(
+            flaws(&*session, &Direction::default()).into_iter().map(|flaw| format!("{} {flaw}", entry.full_name())),
+        );
+    }
+    assert!(found.is_empty(), "{}", found.join("\n"));
+}
+
+#[test]
+fn no_tag_or_pill_covers_a_node_an_arrow_or_another_beside_a_story_or_on_a_phone() {
+    let (mut tags, mut pills) = (0, 0);
+    for entry in gallery::entries() {
+        let mut session = open_unhashed(entry.scenario().unwrap()).unwrap();
+        go_to_key_moment(&mut *session);
+        let mut now = look(&*session);
+        now.wrong = now.nodes().iter().take(2).map(|it| (it.id, "conflict".to_owned())).collect();
+        for kind in [PictureKind::Cards].into_iter().chain(picture::own_kind(&*session)) {
+            for (width, height) in [(390.0, 195.0), (390.0, 720.0), (1400.0, 700.0)] {
+                let mut view = ClusterView::new();
+                view.show(kind);
+                view.layout(width, height, &*session);
+                view.frame(&Glance { calm: true, ..glance(&*session, &now, 0.0) });
+                let mut taken: Vec<Rect> = view.shown().filter_map(|node| view.rect(node)).collect();
+                taken.extend(view.scene.iter().flat_map(Scene::arrows));
+                for label in view.tags.iter().flatten().chain(view.pills.pills.iter().map(|pill| &pill.rect)) {
+                    assert!(
+                        !taken.iter().any(|it| it.overlaps(*label)),
+                        "{} {kind:?} {width}x{height}",
+                        entry.full_name()
+                    );
+                    taken.push(*label);
+                }
+                tags += view.tags.iter().flatten().count();
+                pills += view.pills.pills.len();
+            }
+        }
+    }
+    assert!(tags > 1_000 && pills > 500, "{tags} tags, {pills} pills");
+}
+
+/// The picture of a scenario of the gallery at a time.
+fn picture_at(session: &mut dyn Session, at: Time) -> ClusterView {
+    while session.cursor().time < at && session.advance(at, u32::MAX) == netsplit_run::Progress::Violated {}
+    let mut view = ClusterView::new();
+    view.layout(CANVASES[0].0, CANVASES[0].1, session);
+    view.frame(&Glance { calm: true, ..glance(session, &look(session), 0.0) });
+    view
+}
+
+#[test]
+fn the_sides_of_a_planned_partition_sit_together_and_have_captions() {
+    let mut seen = 0;
+    for entry in gallery::entries() {
+        let scenario = entry.scenario().unwrap();
+        let partitions = scenario.timeline.iter().filter(|it| matches!(it.what, Intervention::Partition(_)));
+        let Some(at) = partitions.map(|it| it.when.at).min() else { continue };
+        let view = picture_at(&mut *open_unhashed(scenario).unwrap(), Time(at.0 + 1));
+        if view.topology == Topology::Mesh && view.grounds.is_empty() && !view.partition.is_empty() {
+            assert!(!view.ids().any(|node| view.sides.is_scattered(node)), "{}", entry.full_name());
+            assert!(view.sides.captions.len() + view.sides.tabs.len() > 0, "{}", entry.full_name());
+            seen += 1;
+        }
+    }
+    assert!(seen >= 20, "{seen}");
+}
+
+#[test]
+fn siblings_stand_one_below_the_other_and_clients_are_people() {
+    let entry = gallery::entries().find(|entry| entry.full_name().ends_with("/siblings")).unwrap();
+    let mut session = open_unhashed(entry.scenario().unwrap()).unwrap();
+    let view = picture_at(&mut *session, Time(400_000_000));
+    let lines: Vec<String> = view.texts[0].lines.iter().take(2).map(|line| written(&line.phrase)).collect();
+    assert_eq!(lines, ["cart=a book", "cart=a pen"]);
+    assert_eq!([0, 5].map(|node| view.form(NodeId(node))), [Some(Form::Card), Some(Form::Person)]);
+}
+
+#[test]
+fn every_step_of_every_lesson_shows_its_data_without_overlaps_or_cut_values() {
+    let mut found = Vec::new();
+    for name in lesson::NAMES {
+        let (lesson, aids) = lesson::read_with_aids(lesson::text(name).unwrap()).unwrap();
+        let mut session = lesson::begin(&lesson).unwrap();
+        for (nth, (step, aids)) in lesson.steps.iter().zip(&aids).enumerate() {
+            let flaws = flaws(&*session, &Direction::of(aids, &*session));
+            found.extend(flaws.into_iter().map(|flaw| format!("{name}/{} {flaw}", nth + 1)));
+            lesson::play_with_aids(step, aids, &mut session, lesson.scenario.until).unwrap();
+        }
+    }
+    assert!(found.is_empty(), "{}", found.join("\n"));
+}
+
+#[test]
+fn hidden_nodes_take_no_seat_and_the_others_have_the_lessons_names_and_rows() {
+    let text = "title = 'T'\nabout = 'A'\nminutes = 1\nscenario = 'raft/calm'\n[[step]]\ntext = 'Look.'\n\
+        show = { nodes = ['n2', 'n4'], rows = ['log'], names = { n2 = { text = 'Paris', zh = 'Bali' } } }";
+    let (lesson, aids) = lesson::read_with_aids(text).unwrap();
+    let mut session = lesson::begin(&lesson).unwrap();
+    go_to_key_moment(&mut *session);
+    let (session, mut view, mut now) = (&*session, ClusterView::new(), Now::default());
+    now.direct(&Direction::of(&aids[0], session), session, Language::Zh);
+    now.look(session);
+    view.layout(840.0, 517.0, session);
+    view.frame(&Glance { lang: Language::Zh, calm: true, ..glance(session, &now, 0.0) });
+    let seated: Vec<_> = view.ids().filter(|node| view.rect(*node).is_some()).collect();
+    assert_eq!(seated, [NodeId(1), NodeId(3)]);
+    assert_eq!(view.texts[1].name, "Bali");
+    assert!(view.cards.nodes[1].rows.iter().all(|shown| shown.row.label.en == "log"));
+    assert!(now.mail().iter().all(|mail| seated.contains(&mail.name.from) && seated.contains(&mail.name.to)));
+    assert_eq!(overlaps(&view), [""; 0]);
+}

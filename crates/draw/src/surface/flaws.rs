@@ -1,0 +1,294 @@
+//! Finds the texts of a recording that cannot be read: those that are cut, lie on another, or are crossed or covered.
+//!
+//! A text is the box round its letters. A shape that was painted before it does no harm where a solid background lies between the
+//! two. A halo is no such background: the line still shows between the letters.
+
+use super::recording::{Form, Recording, Segment, Shape, Text};
+use crate::geometry::{Point, Rect, point};
+use crate::palette::Ink;
+use std::fmt;
+
+/// A line or a shape with less contrast to the picture's background is a tint or a grid, and a text can be read across it.
+const FAINT: f64 = 1.3;
+/// A fill of this opacity hides what lies below it.
+const SOLID: f64 = 0.85;
+/// A line that comes nearer to a letter touches it, in pixels.
+const CLEARANCE: f64 = 0.25;
+/// Paths are looked at in steps of so many pixels.
+const STEP: f64 = 1.0;
+
+/// Why a text cannot be read.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Flaw {
+    /// It ends in an ellipsis, or goes beyond the picture or its clip.
+    Cut(String),
+    OnText(String, String),
+    Crossed(String),
+    Covered(String),
+}
+
+impl fmt::Display for Flaw {
+    fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
+        match self {
+            Flaw::Cut(text) => write!(out, "{text:?} is cut"),
+            Flaw::OnText(text, other) => write!(out, "{text:?} lies on {other:?}"),
+            Flaw::Crossed(text) => write!(out, "{text:?} is crossed by a line"),
+            Flaw::Covered(text) => write!(out, "{text:?} is covered by a shape"),
+        }
+    }
+}
+
+/// A shape with its path as straight lines.
+struct Outlined<'a> {
+    shape: &'a Shape,
+    /// A list of corners for each part of the path.
+    parts: Vec<Vec<Point>>,
+    bounds: Rect,
+    is_faint: bool,
+}
+
+impl Recording {
+    /// Its texts, from back to front.
+    pub fn texts(&self) -> impl Iterator<Item = &str> {
+        self.shapes.iter().filter_map(|shape| if let Form::Text(it) = &shape.form { Some(&*it.text) } else { None })
+    }
+
+    /// The first flaw of each text, with the middle of that text.
+    pub fn flaws(&self, background: &Ink) -> Vec<(Flaw, Point)> {
+        let all: Vec<Outlined> = self.shapes.iter().map(|shape| Outlined::of(shape, background)).collect();
+        let picture = Rect::from_corner(Point::default(), self.size);
+        let mut found = Vec::new();
+        for (place, it) in all.iter().enumerate() {
+            let Form::Text(text) = &it.shape.form else { continue };
+            let room = it.shape.clip.unwrap_or(picture);
+            // A diagram scrolls, so it may have texts that are wholly outside.
+            if it.shape.clip.is_some() && !room.overlaps(it.bounds) {
+                continue;
+            }
+            let is_inside =
+                |room: Rect| [0.0, 1.0].iter().all(|end| room.grown(0.5).contains(it.bounds.at(*end, *end)));
+            let flaw = if is_shortened(&text.text) || !is_inside(room) || !is_inside(picture) {
+                Some(Flaw::Cut(text.text.clone()))
+            } else {
+                disturbance(text, &all, place)
+            };
+            found.extend(flaw.map(|flaw| (flaw, it.bounds.middle)));
+        }
+        found
+    }
+}
+
+/// An ellipsis by itself is a sign, and so is one after a space: it says that a request waits.
+fn is_shortened(text: &str) -> bool {
+    text.strip_suffix('…').is_some_and(|kept| !kept.is_empty() && !kept.ends_with(' '))
+}
+
+/// The first other shape that disturbs the text at `place`.
+fn disturbance(text: &Text, all: &[Outlined], place: usize) -> Option<Flaw> {
+    let letters = all[place].bounds;
+    let near: Vec<usize> = (0..all.len()).filter(|it| *it != place && all[*it].bounds.overlaps(letters)).collect();
+    for &index in &near {
+        let other = &all[index];
+        let shows = |at: &Point| {
+            let mut between = near.iter().filter(|it| (index + 1..place).contains(it));
+            other.shape.clip.is_none_or(|clip| clip.contains(*at)) && !between.any(|it| all[*it].hides(*at))
+        };
+        let name = || text.text.clone();
+        let flaw = match &other.shape.form {
+            // The later text reports the pair.
+            Form::Text(below) if index < place => {
+                let mut shared = points_in(letters).filter(|at| other.bounds.contains(*at));
+                shared.any(|at| shows(&at)).then(|| Flaw::OnText(name(), below.text.clone()))
+            }
+            Form::Text(_) => None,
+            Form::Stroke(stroke) if stroke.is_strike || (other.is_faint && index < place) => None,
+            Form::Stroke(stroke) => {
+                let reach = letters.grown(stroke.width / 2.0 + CLEARANCE);
+                // The line's edge touches the letters there.
+                let touched = |at: &Point| at.max(letters.corner()).min(letters.at(1.0, 1.0));
+                other.points_within(reach).iter().any(|at| shows(&touched(at))).then(|| Flaw::Crossed(name()))
+            }
+            Form::Fill(_) => {
+                let is_veil = other.shape.opacity < SOLID && other.is_faint;
+                let covers = |at: &Point| other.encloses(*at) && shows(at);
+                // An earlier fill is the text's background, unless its edge runs through the letters.
+                let is_background =
+                    index < place && (other.is_faint || points_in(letters).all(|at| other.encloses(at)));
+                (!is_veil && !is_background && points_in(letters).any(|at| covers(&at))).then(|| Flaw::Covered(name()))
+            }
+        };
+        if flaw.is_some() {
+            return flaw;
+        }
+    }
+    None
+}
+
+/// A grid of points in a rectangle, a little away from its edge.
+fn points_in(rect: Rect) -> impl Iterator<Item = Point> {
+    let inner = rect.grown(-0.75);
+    let columns = (inner.size.x / (2.0 * STEP)).ceil().max(1.0) as u32;
+    let rows = 4;
+    let at =
+        move |column: u32, row: u32| inner.at(f64::from(column) / f64::from(columns), f64::from(row) / f64::from(rows));
+    (0..=columns).flat_map(move |column| (0..=rows).map(move |row| at(column, row)))
+}
+
+/// The box round a text's letters. The shares of the font's size are Inter's, and those of usual Chinese fonts.
+fn letters_of(text: &Text) -> Rect {
+    let is_chinese = text.text.chars().any(|letter| letter >= '\u{2e80}');
+    let has_descenders = text.text.contains(['g', 'j', 'p', 'q', 'y', '(', ')']);
+    let above = if is_chinese { 0.82 } else { 0.73 };
+    let below = match (has_descenders, is_chinese) {
+        (true, _) => 0.18,
+        (false, true) => 0.08,
+        (false, false) => 0.0,
+    };
+    // Letters leave a little room at their sides.
+    let side = 0.04 * text.size;
+    Rect::between(
+        text.start.plus(point(side, -above * text.size)),
+        text.start.plus(point(text.width - side, below * text.size)),
+    )
+}
+
+impl<'a> Outlined<'a> {
+    fn of(shape: &'a Shape, background: &Ink) -> Outlined<'a> {
+        let is_faint = background.mix(&shape.ink, shape.opacity).contrast(background) < FAINT;
+        let (parts, width) = match &shape.form {
+            Form::Text(text) => return Outlined { shape, parts: Vec::new(), bounds: letters_of(text), is_faint },
+            Form::Fill(path) => (flattened(path), 0.0),
+            Form::Stroke(stroke) => (flattened(&stroke.path), stroke.width),
+        };
+        let corners = || parts.iter().flatten().copied();
+        let [least, most] = [Point::min, Point::max].map(|extreme| corners().reduce(extreme).unwrap_or_default());
+        Outlined { shape, bounds: Rect::between(least, most).grown(width / 2.0), parts, is_faint }
+    }
+
+    /// Whether a point is inside, by the nonzero rule.
+    fn encloses(&self, at: Point) -> bool {
+        let mut winding = 0;
+        for part in &self.parts {
+            for (start, end) in part.iter().zip(part.iter().cycle().skip(1)) {
+                if (start.y <= at.y) != (end.y <= at.y)
+                    && at.x < start.toward(*end, (at.y - start.y) / (end.y - start.y)).x
+                {
+                    winding += if end.y > start.y { 1 } else { -1 };
+                }
+            }
+        }
+        winding != 0
+    }
+
+    fn hides(&self, at: Point) -> bool {
+        matches!(self.shape.form, Form::Fill(_)) && self.shape.opacity >= SOLID && self.encloses(at)
+    }
+
+    /// The points of its path that lie in a rectangle.
+    fn points_within(&self, rect: Rect) -> Vec<Point> {
+        let mut found = Vec::new();
+        for line in self.parts.iter().flat_map(|part| part.windows(2)) {
+            let (start, end) = (line[0], line[1]);
+            if Rect::between(start.min(end), start.max(end)).grown(0.1).overlaps(rect) {
+                let steps = (start.distance(end) / STEP).ceil().max(1.0);
+                let along = (0..=steps as u32).map(|step| start.toward(end, f64::from(step) / steps));
+                found.extend(along.filter(|at| rect.contains(*at)));
+            }
+        }
+        found
+    }
+}
+
+fn flattened(path: &[Segment]) -> Vec<Vec<Point>> {
+    let mut parts: Vec<Vec<Point>> = Vec::new();
+    for segment in path {
+        if let Segment::Move(at) = segment {
+            parts.push(vec![*at]);
+        }
+        let Some(part) = parts.last_mut() else { continue };
+        let start = part[part.len() - 1];
+        let shares = |end: Point| {
+            let count = (start.distance(end) / 12.0).clamp(3.0, 24.0) as u32;
+            (1..=count).map(move |nth| f64::from(nth) / f64::from(count))
+        };
+        match *segment {
+            Segment::Move(_) => {}
+            Segment::Line(end) => part.push(end),
+            Segment::Close => part.push(part[0]),
+            Segment::Curve { control, end } => part.extend(shares(end).map(|it| start.along_curve(control, end, it))),
+            Segment::Cubic { first, second, end } => part.extend(
+                shares(end)
+                    .map(|it| start.along_curve(first, second, it).toward(first.along_curve(second, end, it), it)),
+            ),
+            Segment::Arc { middle, end, .. } => {
+                let on_circle = |share| start.toward(end, share).minus(middle).unit().times(middle.distance(end));
+                part.extend(shares(end).map(|share| middle.plus(on_circle(share))));
+            }
+        }
+    }
+    parts
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::palette::Palette;
+    use crate::surface::{Align, Surface};
+
+    /// The flaws of the word "leader" at the point (20, 20), with something painted before and after it.
+    fn flaws(before: impl Fn(&Surface, &Palette), after: impl Fn(&Surface, &Palette)) -> Vec<Flaw> {
+        let ([palette, _], surface) = (Palette::of_site(), Surface::recorder((100.0, 50.0)));
+        surface.begin();
+        before(&surface, &palette);
+        surface.text("leader", 20.0, 20.0, &palette.fonts.small, &palette.text, Align::Start);
+        after(&surface, &palette);
+        surface.take_recording().flaws(&palette.surface).into_iter().map(|(flaw, _)| flaw).collect()
+    }
+    fn nothing(_: &Surface, _: &Palette) {}
+    fn line(surface: &Surface, palette: &Palette) {
+        surface.begin_path();
+        surface.add_line(30.0, 0.0, 40.0, 50.0);
+        surface.stroke(&palette.line_strong, 1.0);
+    }
+    fn plate(surface: &Surface, palette: &Palette) {
+        surface.rounded(16.0, 12.0, 50.0, 16.0, 3.0);
+        surface.fill(&palette.surface);
+    }
+    fn write(text: &'static str, x: f64) -> impl Fn(&Surface, &Palette) {
+        move |surface, palette| surface.text(text, x, 24.0, &palette.fonts.small, &palette.text, Align::Start)
+    }
+
+    #[test]
+    fn each_kind_of_flaw_is_found() {
+        let leader = || "leader".to_owned();
+        assert_eq!(flaws(line, nothing), [Flaw::Crossed(leader())]);
+        assert_eq!(flaws(nothing, line), [Flaw::Crossed(leader())]);
+        assert_eq!(flaws(nothing, plate), [Flaw::Covered(leader())]);
+        assert_eq!(flaws(write("n1", 50.0), nothing), [Flaw::OnText(leader(), "n1".to_owned())]);
+        assert_eq!(flaws(write("follower", 70.0), nothing), [Flaw::Cut("follower".to_owned())]);
+        assert_eq!(flaws(write("fo…", 70.0), nothing), [Flaw::Cut("fo…".to_owned())]);
+        let dot = |surface: &Surface, palette: &Palette| {
+            surface.disc(30.0, 20.0, 3.0);
+            surface.fill(&palette.accent);
+        };
+        assert_eq!(flaws(dot, nothing), [Flaw::Covered(leader())]);
+    }
+
+    #[test]
+    fn a_background_a_neighbour_and_a_strike_are_no_flaws() {
+        let hidden_line = |surface: &Surface, palette: &Palette| {
+            line(surface, palette);
+            plate(surface, palette);
+        };
+        assert_eq!(flaws(hidden_line, write("n1", 58.0)), []);
+        assert_eq!(
+            flaws(nothing, |surface, palette| surface.strike_out(
+                point(18.0, 24.0),
+                point(60.0, 16.0),
+                &palette.text,
+                1.0
+            )),
+            []
+        );
+    }
+}

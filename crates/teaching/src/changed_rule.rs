@@ -1,0 +1,44 @@
+//! The scripts whose rules a reader can change (`docs/changed-rules.md`).
+//!
+//! A changed script keeps the name of the gallery's scenario that it began from. That name leads back to the original.
+
+use netsplit_protocols::script::systems;
+use netsplit_run::gallery::base;
+use netsplit_run::script::editable;
+use netsplit_run::{Capabilities, Expectation, Scenario, catalogue, gallery};
+use netsplit_text::Words;
+
+/// The protocols in Rust that are also written as a script, each with that script's scenario.
+const TEXTBOOKS: [(&str, &str); 3] =
+    [("raft", "script/textbook-raft"), ("paxos", "script/textbook-paxos"), ("two-phase-commit", "script/textbook-2pc")];
+
+/// The protocol whose rules a scenario has, or had before they were changed. Nothing if nobody is offered to change them.
+pub fn protocol_title(scenario: &Scenario) -> Option<Words> {
+    let textbook = TEXTBOOKS.iter().find(|(protocol, name)| *protocol == scenario.protocol || *name == scenario.name);
+    match textbook {
+        Some((protocol, _)) => Some(catalogue::about(protocol)?.title),
+        None => Some(systems::find(&scenario.protocol).or(systems::find(scenario.name.split('/').next()?))?.title),
+    }
+}
+
+/// The scenario with the unchanged script, for a run of such a protocol or of a changed script.
+pub fn original(scenario: &Scenario) -> Option<Scenario> {
+    let textbook = TEXTBOOKS.iter().find(|(protocol, name)| *protocol == scenario.protocol || *name == scenario.name);
+    if let Some((_, name)) = textbook {
+        return gallery::find(name);
+    }
+    let named = gallery::find(&scenario.name);
+    let chosen = if Capabilities::of(scenario).can_edit_source {
+        named?
+    } else {
+        let calm = base(catalogue::about(&scenario.protocol)?);
+        // Settings may choose another algorithm, whose rules the calm scenario would never run.
+        named.filter(|it| it.settings() != calm.settings() && keeps_promises(it)).unwrap_or(calm)
+    };
+    Some(Scenario { name: chosen.name.clone(), expect: Vec::new(), ..editable(&chosen)? })
+}
+
+fn keeps_promises(scenario: &Scenario) -> bool {
+    let is_failure = |it: &Expectation| matches!(it, Expectation::Violated(_) | Expectation::Consistent(_, false));
+    scenario.bugs.is_empty() && !scenario.expect.iter().any(is_failure)
+}
