@@ -145,7 +145,7 @@ fn a_find_among_branches_is_the_scenario_itself_with_interventions() {
 
 #[test]
 fn rare_bugs_are_found() {
-    // The seeds are those that a sweep needs in docs/bugs.md. The run of one is about this much work.
+    // The seeds are those that a sweep needs in bugs.md. The run of one is about this much work.
     const SEED: u64 = 3_000;
     // A hunt takes longer than a sweep for some bugs, but only seconds.
     const SECONDS: u64 = 8_000_000;

@@ -2,7 +2,7 @@
 //! never changes between two calls.
 //!
 //! `NETSPLIT_SEEDS=20000` runs that many seeds without a bug, `NETSPLIT_FIRST_SEED` says from which on. Bugs are tried with
-//! the first seed that finds them, as docs/bugs.md has it.
+//! the first seed that finds them, as bugs.md has it.
 
 use netsplit_run::branches::Branches;
 use netsplit_run::gallery::base;
@@ -21,17 +21,16 @@ fn sweep(base: Scenario, seeds: Range<u64>) -> Sweep {
     Sweep { base, seeds, as_written: false, threads, stop_at_first: true }
 }
 
-const WRITES_PAGE: &str = "cargo xtask bench bugs writes docs/bugs.md";
+const WRITES_PAGE: &str = "cargo xtask bench bugs writes crates/search/tests/bugs.md";
 
-/// The rows of docs/bugs.md, cell by cell.
+/// The rows of bugs.md, cell by cell.
 fn page_of_bugs() -> Vec<Vec<String>> {
-    let page =
-        std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../docs/bugs.md")).expect("the page");
+    let page = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/bugs.md")).expect("the page");
     let rows = page.lines().filter(|line| line.starts_with("| ")).skip(1);
     rows.map(|row| row.trim_matches('|').split('|').map(|cell| cell.trim().to_owned()).collect()).collect()
 }
 
-/// The first seed that finds a bug, as docs/bugs.md has it.
+/// The first seed that finds a bug, as bugs.md has it.
 fn first_on_the_page(protocol: &str, bug: &str) -> Option<u64> {
     let row = page_of_bugs().into_iter().find(|row| row[..2] == [protocol, bug])?;
     row.get(5)?.parse().ok()

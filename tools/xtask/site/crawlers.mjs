@@ -2,7 +2,7 @@
 
 import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { siteMarkdown, summary } from "./markdown.mjs";
+import { COMMAND_REFERENCE, asMarkdown, plainPath, siteMarkdown, summary } from "./markdown.mjs";
 import { SITE_URL, escape } from "./page.mjs";
 
 /** The group of the manual's contents that an assistant needs first. */
@@ -13,10 +13,11 @@ const FIRST_GROUP = "Check a design";
  * their pages.
  */
 export function writeLlmsText(site, groups, documents) {
-  const ofManual = documents.filter(({ path }) => !path.startsWith("../"));
+  const ofManual = documents.filter(({ path }) => !path.startsWith("../") || path === COMMAND_REFERENCE);
+  const markdownPath = (path) => asMarkdown(plainPath(path));
   const paths = ofManual.map(({ path }) => path);
-  for (const document of ofManual) writeFileSync(join(site, "read", document.path), siteMarkdown(document, paths));
-  const link = (title, path) => `[${title}](${SITE_URL ?? ""}read/${path})`;
+  for (const document of ofManual) writeFileSync(join(site, "read", markdownPath(document.path)), siteMarkdown(document, paths));
+  const link = (title, path) => `[${title}](${SITE_URL ?? ""}read/${markdownPath(path)})`;
   const section = ({ title, entries }) => {
     const listed = entries.filter((entry) => paths.includes(entry.path));
     return `## ${title[0]}\n\n${listed.map((it) => `- ${link(it.title[0], it.path)}: ${it.about}`).join("\n")}`;

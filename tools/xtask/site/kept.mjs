@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { ROOT, read } from "./files.mjs";
 
 /** The protocols' code is not among them, so their texts and the sources may be older than the page. */
-const WATCHED = ["README.md", "CONTRIBUTING.md", "crates/teaching/course", "crates/teaching/lessons", "docs", "tools/xtask/site", "www/read", "www/styles/tokens.css"];
+const WATCHED = ["README.md", "CONTRIBUTING.md", "crates/cli/reference.md", "crates/teaching/course", "crates/teaching/lessons", "docs", "tools/xtask/site", "www/read", "www/styles/tokens.css"];
 
 function stamp() {
   const hash = createHash("sha256");

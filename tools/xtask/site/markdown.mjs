@@ -10,9 +10,13 @@ import { Page, escape } from "./page.mjs";
 /** Search engines show about so many characters of a description. */
 const LONGEST_DESCRIPTION = 160;
 
+/** The command's tests write this page from its help. The path is from docs/. */
+export const COMMAND_REFERENCE = "../crates/cli/reference.md";
+
 const RENAMED = new Map([
   ["../README.md", "about.html"],
   ["../CONTRIBUTING.md", "contributing.html"],
+  [COMMAND_REFERENCE, "command-reference.html"],
   ["README.md", "contents.html"],
   ["rules", "rules/index.html"],
 ]);
@@ -55,19 +59,24 @@ function addressFrom(page, path, href) {
   if (/^#.*\//.test(href)) return page.toLab(href.slice(1)); // A run or a lesson: no heading's anchor has a slash.
   if (!isRelative(href)) return href;
   const target = linked(path, href);
-  const part = isSource(target) ? undefined : href.split("#")[1];
+  const part = isSource(target) && !target.endsWith(".md") ? undefined : href.split("#")[1];
   // A protocol has a page in each language, but only the English one has the article's headings.
   if (!part && target.startsWith("protocols/")) return page.toPage(plainPath(target));
   return page.to(plainPath(target)) + (part ? `#${part}` : "");
 }
 
-/** A document as Markdown that stands beside its plain page. Links to the documents at `paths` stay, and others lead to plain pages. */
+/** The address of the Markdown that stands beside a plain page. */
+export const asMarkdown = (address) => address.replace(/\.html(?=#|$)/, ".md");
+
+/** A document as Markdown that stands beside its plain page. Links to the documents at `paths` lead to their Markdown, and others to plain pages. */
 export function siteMarkdown({ path, text }, paths) {
   const page = new Page(plainPath(path));
   const marked = new Marked();
   const moved = new Map();
   marked.walkTokens(marked.lexer(text), ({ type, href }) => {
-    if (type === "link" && !paths.includes(linked(path, href))) moved.set(href, addressFrom(page, path, href));
+    if (type !== "link") return;
+    const address = addressFrom(page, path, href);
+    moved.set(href, paths.includes(linked(path, href)) ? asMarkdown(address) : address);
   });
   return text.replace(/(?<=\]\()[^\s)]+/g, (href) => moved.get(href) ?? href);
 }

@@ -10,6 +10,7 @@ import { writeLlmsText, writeSitemap } from "./crawlers.mjs";
 import { ROOT, copy, read } from "./files.mjs";
 import { colourScriptsWith } from "./highlight.mjs";
 import { keeping } from "./kept.mjs";
+import { COMMAND_REFERENCE } from "./markdown.mjs";
 import { navigation } from "./navigation.mjs";
 import { LANGUAGES, Page, withPreview } from "./page.mjs";
 import { contentsPage, indexPage, lessonPage, manualPage, protocolPage, rulesPage, searchPage } from "./pages.mjs";
@@ -65,6 +66,7 @@ function writeStyles() {
 const all = [
   { path: "../README.md", text: read(ROOT, "README.md").replace("# ", "# About ") },
   { path: "../CONTRIBUTING.md", text: read(ROOT, "CONTRIBUTING.md") },
+  { path: COMMAND_REFERENCE, text: read(ROOT, "docs", COMMAND_REFERENCE) },
   ...documents("").filter(({ path }) => path !== "README.md"),
   ...documents("protocols/"),
 ];

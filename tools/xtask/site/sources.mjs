@@ -6,6 +6,7 @@ import { ROOT, read } from "./files.mjs";
 import { highlighted } from "./highlight.mjs";
 import { isSource, links, plainPath } from "./markdown.mjs";
 import { Page, escape } from "./page.mjs";
+import { manualPage } from "./pages.mjs";
 
 /** What people write, as opposed to what a build leaves in an example's folder. */
 const WRITTEN = /\.(go|js|json|md|mjs|mod|py|rs|toml|ts|txt)$/;
@@ -47,12 +48,18 @@ function filePage(path, folders) {
   });
 }
 
+const sourcesOf = (documents) => [...new Set(documents.flatMap(links).filter(isSource))].sort();
+
 export function sourcePages(documents) {
-  const paths = [...new Set(documents.flatMap(links).filter(isSource))].sort();
+  // Markdown that stands beside code, such as a benchmark's results, is shown as a page of the manual is.
+  const articlePaths = sourcesOf(documents).filter((path) => path.endsWith(".md"));
+  const articles = articlePaths.map((path) => ({ path, text: read(onDisk(path)) }));
+  const paths = sourcesOf([...documents, ...articles]);
   const folders = paths.filter((path) => statSync(onDisk(path)).isDirectory());
   const files = new Set([...paths.filter((path) => !folders.includes(path)), ...folders.flatMap(filesBelow)]);
   return [
     ...folders.map((folder) => sourcePage(folder, (page) => fileList(page, folder, filesBelow(folder)))),
-    ...[...files].map((path) => filePage(path, folders)),
+    ...articles.map(manualPage),
+    ...[...files].filter((path) => !articlePaths.includes(path)).map((path) => filePage(path, folders)),
   ];
 }

@@ -39,13 +39,12 @@ cargo xtask test [WORD] [--quick | --all | --long] [--lint] [--only STEP]... [--
     own-protocol, libraries, cargo-test, trunk-serve, wasm-pack, page-released, size, bench
 
 cargo xtask lint [--only STEP]... [--skip STEP]... [--again]
-    Runs the formatters and linters, and compares the public items with those of the latest release. The options are
-    those of test.
+    Runs the formatters and linters. The options are those of test.
     Steps: fmt, javascript, workflows, lock-files, clippy, rust-node, go-node, python-node, clippy-wasm
 
 cargo xtask bless
-    Writes the recorded results anew: transcripts, hashes, links, tables of rules, missing rows of docs/bugs.md,
-    and the list of added public items.
+    Writes the recorded results anew: transcripts, hashes, links, tables of rules, the command's reference, and the
+    missing rows of crates/search/tests/bugs.md.
 
 cargo xtask bench [NAME]
     Runs the benchmarks, or the one of that name.

@@ -43,7 +43,7 @@ const BENCHES: &[Bench] = &[
     },
     Bench {
         name: "figure-16",
-        about: "how long a cluster is without a leader; kept in docs/figure-16.md and docs/figures",
+        about: "how long a cluster is without a leader; kept in tools/bench/figure-16.md and docs/figures",
         runs: Runs::Program(OWN_BENCHES, "figure-16"),
     },
     Bench {

@@ -1,4 +1,4 @@
-//! `cargo xtask bench bugs`: how many seeds each known bug takes to be found, printed and kept in docs/bugs.md.
+//! `cargo xtask bench bugs`: how many seeds each known bug takes to be found, printed and kept in [`PAGE`].
 
 use std::fs;
 use std::process::Command;
@@ -9,9 +9,9 @@ use crate::project::{Project, protocols};
 /// What `cargo xtask bench` calls it.
 pub const NAME: &str = "bugs";
 /// What is measured.
-pub const ABOUT: &str = "how soon sweeps and hunts find each known bug; kept in docs/bugs.md";
+pub const ABOUT: &str = "how soon sweeps and hunts find each known bug; kept in crates/search/tests/bugs.md";
 
-const PAGE: &str = "docs/bugs.md";
+const PAGE: &str = "crates/search/tests/bugs.md";
 
 /// What stands above the table.
 const PREFACE: &str = "\
@@ -24,9 +24,9 @@ consistency model has no such seed, even if `netsplit sweep` finds it.
 
 *Median seeds to find it* is the median number of seeds from one find to the next; a random run has 300 to 2,500 events.
 
-The last two columns are about one [hunt](searching.md) that knows nothing of the bug, but has the settings that it needs.
+The last two columns are about one [hunt](../../../docs/searching.md) that knows nothing of the bug, but has the settings that it needs.
 **Hunts were tuned on these bugs**, so the columns say little about a bug of yours;
-[a benchmark](performance.md#searches) tries bugs that hunts were not tuned on. A turn is one run, or some random
+[a benchmark](../../../docs/performance.md#benchmarks) tries bugs that hunts were not tuned on. A turn is one run, or some random
 orders of events. *Its work* counts thousands of events; a thousand take a few milliseconds. A hunt stops
 after 40 million events. Its find counts only if the same run is fine without the bug. A dash means that nothing was found, because the
 bug takes a rare schedule or other settings. The gallery has a scenario that shows it, usually with the bug's name.

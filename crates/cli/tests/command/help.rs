@@ -39,14 +39,14 @@ fn help_fits_100_columns_and_names_no_file_of_the_checkout() {
 fn the_manuals_reference_is_the_help() {
     let mut text = String::from(
         "# Command reference\n\nTo see what a subcommand takes, look it up here, or ask for it: `netsplit help hunt`. \
-         [commands.md](commands.md) says how to name a run,\nand what the exit codes mean. `cargo xtask bless` writes this page from the command's help.\n",
+         [commands.md](../../docs/commands.md) says how to name a run,\nand what the exit codes mean. `cargo xtask bless` writes this page from the command's help.\n",
     );
     for name in commands().iter().filter(|name| *name != "help") {
         let help = out(&run(&[name, "--help"]));
         let lines: Vec<_> = help.lines().map(str::trim_end).collect();
         text += &format!("\n## {name}\n\n```text\n{}\n```\n", lines.join("\n").replace("netsplit.exe", "netsplit"));
     }
-    let page = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/command-reference.md");
+    let page = concat!(env!("CARGO_MANIFEST_DIR"), "/reference.md");
     if std::env::var_os("NETSPLIT_BLESS").is_some() {
         std::fs::write(page, &text).unwrap();
     }

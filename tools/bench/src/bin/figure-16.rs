@@ -12,9 +12,10 @@ fn main() -> std::io::Result<()> {
     let scales: Vec<Trials> = SCALES.map(Trials::run).into();
     let table = table(&spreads, &scales);
     print!("{table}");
-    let docs = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs");
+    let bench = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let docs = bench.join("../../docs");
     std::fs::create_dir_all(docs.join("figures"))?;
-    std::fs::write(docs.join("figure-16.md"), format!("{PREFACE}{table}{REMARKS}"))?;
+    std::fs::write(bench.join("figure-16.md"), format!("{PREFACE}{table}{REMARKS}"))?;
     let spread = cumulative("Time without a leader, by the randomness of election timeouts", &lines(&spreads), (1, 5));
     std::fs::write(docs.join("figures/figure-16-spread.svg"), spread)?;
     let scale = cumulative("Time without a leader, by the scale of election timeouts", &lines(&scales), (1, 3));
@@ -107,9 +108,8 @@ const REMARKS: &str = "
 
 - The paper says that a broadcast (to all servers and back) took about 15 ms, but not how this time was distributed.
   Here a message takes 1 ms plus an exponential random time with a mean of 2.5 ms, so a broadcast takes 11 ms. With
-  these values, all of the paper's numbers are met. With a mean of 3 ms (13 ms for a broadcast) only one is missed: at
-  150–200 ms the longest is then usually 680 ms. It matters more that some messages are fast. If the timers of four
-  servers differ by less than a message takes, all four vote for themselves.
+  these values, all of the paper's numbers are met; a slightly slower network misses one. It matters that some messages
+  are fast: if the timers of four servers differ by less than a message takes, all four vote for themselves.
 - Disks take no time of their own. Their time is part of the message latency.
 - The heartbeat arrives everywhere at the same instant, and no operating system delays a timer. So at 150–150 ms, four
   servers ask for votes at the same instants for ever. The paper's machines drift apart after some 10 s.

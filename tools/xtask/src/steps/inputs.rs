@@ -10,22 +10,15 @@ const SITE: &[&str] = &["Trunk.toml", "index.html", "package*.json", "docs/figur
 
 pub const FORMATTED: Inputs = &[&["*.rs", "*Cargo.toml", "rustfmt.toml"]];
 pub const JAVASCRIPT: Inputs = &[&["*.js", "*.mjs", "*.cjs", "*.ts", "*.json"]];
-pub const WORKFLOWS: Inputs = &[&[".github", "*.yml", "docs/searching.md"]];
+pub const WORKFLOWS: Inputs = &[&[".github", "*.yml"]];
 pub const COMPILED: Inputs = &[RUST, &["tests/*.rs", "*clippy.toml", ".github", "index.html"]];
 pub const NATIVE: Inputs = &[
     RUST,
     &[".github", "LICENSE-*", "Trunk.toml", "index.html", "tests/labs", "tests/parity"],
     // Tests of xtask search these.
     &["tests/*.rs", "tests/e2e/*.spec.mjs"],
-    &["docs/command-reference.md", "docs/picture.png", "docs/protocols", "docs/rules"],
-    &[
-        "docs/bugs.md",
-        "docs/glossary.md",
-        "docs/lessons.md",
-        "docs/scenarios.md",
-        "docs/searching.md",
-        "docs/upgrading.md",
-    ],
+    &["docs/picture.png", "docs/protocols", "docs/rules"],
+    &["docs/glossary.md", "docs/lessons.md", "docs/scenarios.md", "docs/searching.md", "docs/upgrading.md"],
 ];
 pub const WASM: Inputs =
     &[RUST, &["package*.json", "tests/browser", "tests/node", "tests/e2e/browser.mjs", "tests/e2e/wasm.mjs"]];
