@@ -37,7 +37,7 @@ fn a_leader_crashes_and_another_is_elected() {
     let mut session = calm();
     assert_eq!(session.advance(SECOND, u32::MAX), Progress::Reached);
     let first = leader(&*session).expect("somebody leads after a second");
-    session.intervene(Intervention::Crash(first.into())).unwrap();
+    session.intervene(Intervention::crash(first.into())).unwrap();
     session.advance(SECOND + Span::secs(1), u32::MAX);
     let second = leader(&*session).expect("somebody leads again");
     assert_ne!(first, second);
@@ -65,7 +65,7 @@ fn long_whatever_is_done_in_whatever_order_each_place_is_that_of_a_fresh_run() {
 fn a_link_holds_the_run() {
     let mut session = calm();
     session.advance(SECOND, u32::MAX);
-    session.intervene(Intervention::Crash(NodeId(0).into())).unwrap();
+    session.intervene(Intervention::crash(NodeId(0).into())).unwrap();
     let link = Link {
         scenario: session.scenario().clone(),
         interventions: session.interventions().to_vec(),

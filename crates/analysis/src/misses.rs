@@ -5,7 +5,7 @@ use crate::tolerance::early_timeouts::planned_faults;
 use netsplit_protocols::any::AnyWorld;
 use netsplit_run::{Recorded, Session, Tree};
 use netsplit_sim::trace::FaultRow;
-use netsplit_sim::{Decoded, EventId, Intervention, InterventionKind, MsgName, NodeId, Planned, Target};
+use netsplit_sim::{EventId, Intervention, InterventionKind, MsgName, NodeId, Planned, Target};
 use std::collections::BTreeMap;
 
 /// Why an intervention hit nothing.
@@ -66,23 +66,23 @@ fn possible_miss(
     let node = *fault.aim.nodes.first()?;
     let is_down = down.get(&node) == Some(&InterventionKind::Restart);
     let is_paused = down.get(&node) == Some(&InterventionKind::Resume);
-    match Decoded::of(what) {
+    match what {
         // A power cut may still take what a program had not synced when it was killed.
-        Decoded::Crash(_, mode) if is_down && mode.power_cut.is_none() => Some(Miss::Down(node)),
-        Decoded::Pause(_) if is_down => Some(Miss::Down(node)),
-        Decoded::Restart(_) if !is_down => Some(Miss::NotDown(node)),
-        Decoded::Resume(_) if !is_paused => Some(Miss::NotPaused(node)),
-        Decoded::Fire(..) => Some(Miss::Timer(node)),
+        Intervention::Crash(_, mode) if is_down && mode.power_cut.is_none() => Some(Miss::Down(node)),
+        Intervention::Pause(_) if is_down => Some(Miss::Down(node)),
+        Intervention::Restart(_) if !is_down => Some(Miss::NotDown(node)),
+        Intervention::Resume(_) if !is_paused => Some(Miss::NotPaused(node)),
+        Intervention::Fire(..) => Some(Miss::Timer(node)),
         _ => None,
     }
 }
 
 /// Whether the world right before an intervention has its timer or message.
 fn is_there(miss: Miss, what: &Intervention<Tree>, world: &dyn AnyWorld) -> bool {
-    match (miss, Decoded::of(what)) {
+    match (miss, what) {
         (Miss::Message(name), _) => world.in_flight().iter().any(|mail| mail.name == name),
-        (Miss::Timer(node), Decoded::Fire(_, wanted)) => {
-            world.timers(node).iter().any(|(name, ..)| wanted.is_none_or(|wanted| wanted == *name))
+        (Miss::Timer(node), Intervention::Fire(_, wanted)) => {
+            world.timers(node).iter().any(|(name, ..)| wanted.as_deref().is_none_or(|wanted| wanted == *name))
         }
         _ => false,
     }

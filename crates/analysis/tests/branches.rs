@@ -27,7 +27,7 @@ fn the_old_future_stays_as_it_was() {
     session.seek(end / 2);
     let mut branches = Branches::default();
     assert!(branches.before_intervening(&*session));
-    session.intervene(Intervention::Crash(NodeId(0).into())).expect("it is up");
+    session.intervene(Intervention::crash(NodeId(0).into())).expect("it is up");
     session.advance(Time(1_500_000_000), u32::MAX);
     assert_ne!(session.hash(), hash);
     let mut old = branches.switch(0, &*session).expect("it was played");
@@ -39,7 +39,7 @@ fn the_old_future_stays_as_it_was() {
 /// What is done to a run at a time, and what it comes to a while later.
 fn crash(session: &mut dyn Session, node: u16, at: Time) -> u64 {
     session.advance(at, u32::MAX);
-    session.intervene(Intervention::Crash(NodeId(node).into())).expect("it is up");
+    session.intervene(Intervention::crash(NodeId(node).into())).expect("it is up");
     session.advance(Time(at.0 + 200_000_000), u32::MAX);
     session.hash()
 }
@@ -83,7 +83,7 @@ fn whoever_undoes_what_a_branch_began_with_is_back_where_it_left() {
     session.seek(end / 2);
     let mut branches = Branches::default();
     branches.before_intervening(&*session);
-    session.intervene(Intervention::Crash(NodeId(0).into())).expect("it is up");
+    session.intervene(Intervention::crash(NodeId(0).into())).expect("it is up");
     assert!(branches.undo(&mut session).expect("it was played"));
     assert_eq!((branches.current(), branches.all().len()), (0, 2));
     session.seek(end);
@@ -98,7 +98,7 @@ fn a_link_carries_all_branches() {
         session.advance(Time(900_000_000), u32::MAX);
         session.seek(session.trace().len() / 2);
         assert!(branches.before_intervening(&*session));
-        session.intervene(Intervention::Crash(NodeId(nth).into())).expect("it is up");
+        session.intervene(Intervention::crash(NodeId(nth).into())).expect("it is up");
         branches.rename(u32::from(nth) + 1, &format!("without n{}", nth + 1));
     }
     let link = Link {

@@ -165,7 +165,7 @@ fn equals_some(mine: &dyn Session, event: EventId, theirs: &dyn Session, upto: u
 
 #[test]
 fn what_differs_is_what_the_definition_says() {
-    let crash = |session: &dyn Session| Some(Intervention::Crash(NodeId((session.names().len() / 2) as u16).into()));
+    let crash = |session: &dyn Session| Some(Intervention::crash(NodeId((session.names().len() / 2) as u16).into()));
     let mut found = 0;
     for (whole, branch, _) in branched(1, 150, crash).filter(|(whole, ..)| whole.trace().len() < 700) {
         let comparison = Comparison::of(&*whole, &*branch);
@@ -186,7 +186,7 @@ fn what_differs_is_what_the_definition_says() {
 
 #[test]
 fn runs_that_grow_are_compared_as_they_come() {
-    let crash = |session: &dyn Session| Some(Intervention::Crash(NodeId((session.names().len() / 2) as u16).into()));
+    let crash = |session: &dyn Session| Some(Intervention::crash(NodeId((session.names().len() / 2) as u16).into()));
     for (whole, branch, _) in branched(1, 400, crash) {
         let name = whole.about().name;
         let (mut one, mut other) = (open(whole.scenario().clone()), open(branch.scenario().clone()));
@@ -223,7 +223,7 @@ fn something_else_done_is_another_run() {
     let mut comparison = Comparison::of(&*one, &*other);
     assert_eq!(comparison.parting(), None);
     other.seek_time(Time(400_000_000));
-    other.intervene(Intervention::Crash(NodeId(0).into())).expect("it is up");
+    other.intervene(Intervention::crash(NodeId(0).into())).expect("it is up");
     play(&mut *other, Time(900_000_000));
     assert!(comparison.follow(&*one, &*other));
     assert!(comparison.parting().is_some_and(|parting| parting.side == Side::There));
@@ -258,7 +258,7 @@ fn the_other_run_is_brought_to_the_same_moment() {
 
 #[test]
 fn one_goes_from_difference_to_difference() {
-    let crash = |_: &dyn Session| Some(Intervention::Crash(NodeId(0).into()));
+    let crash = |_: &dyn Session| Some(Intervention::crash(NodeId(0).into()));
     for (whole, branch, _) in branched(1, 400, crash) {
         let comparison = Comparison::of(&*whole, &*branch);
         let traces = [whole.trace(), branch.trace()];

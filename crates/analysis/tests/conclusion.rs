@@ -54,7 +54,7 @@ fn a_fault_that_somebody_adds_does_not_fail_the_run_for_what_the_scenario_expect
     let scenario = gallery::find("raft/calm").expect("a scenario");
     let (until, mut session) = (scenario.until, open(scenario).expect("it can be played"));
     session.advance(Time::ZERO + Span::millis(1), u32::MAX);
-    (0..3).for_each(|node| drop(session.intervene(Intervention::Crash(NodeId(node).into()))));
+    (0..3).for_each(|node| drop(session.intervene(Intervention::crash(NodeId(node).into()))));
     session.advance(until, u32::MAX);
     assert!(session.expectations().iter().any(|outcome| outcome.met == Some(false)));
     assert_eq!(Conclusion::of(&*session).holds(), Some(true));

@@ -186,7 +186,7 @@ fn a_lookup_by_hand_tells_its_hops_without_code_and_breaks_no_assumption() {
 fn of_gallery_by_hand(name: &str) -> Box<dyn Session> {
     let mut run = open(gallery::find(name).unwrap()).unwrap();
     get_ready(&mut *run);
-    make_move(&mut *run, Control::ByHand(true).intervention()).unwrap();
+    make_move(&mut *run, Intervention::Control(Control::ByHand(true))).unwrap();
     run
 }
 
@@ -203,7 +203,7 @@ fn a_sentence_does_not_depend_on_what_was_told_before() {
     let _known = told(&*run, 30);
     for run in [&mut run, &mut fresh] {
         run.seek(10);
-        run.intervene(Intervention::Crash(NodeId(1).into())).expect("it can crash");
+        run.intervene(Intervention::crash(NodeId(1).into())).expect("it can crash");
         run.advance(run.scenario().until, 100);
     }
     assert_eq!(sentences(&*run), sentences(&*fresh));

@@ -158,7 +158,7 @@ fn a_deed_changes_what_is_measured() {
     let calm = measure(&*session, LIMIT);
     let mut ledger = Ledger::of(&*session);
     session.seek_time(millis(500));
-    let what = netsplit_sim::Intervention::Crash(netsplit_sim::NodeId(0).into());
+    let what = netsplit_sim::Intervention::crash(netsplit_sim::NodeId(0).into());
     session.intervene(what).unwrap();
     session.advance(millis(1_000), u32::MAX);
     let crashed = measure(&*session, LIMIT);

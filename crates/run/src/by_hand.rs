@@ -5,7 +5,7 @@ use super::timers;
 use crate::branches::begun;
 use crate::session::{MailNow, Recorded, Refusal, Session};
 use crate::tree::Tree;
-use netsplit_sim::{Condition, Control, Decoded, EventId, Intervention, PlanPart, Planned};
+use netsplit_sim::{Condition, Control, EventId, Intervention, PlanPart, Planned};
 use netsplit_text::SharedSort;
 
 /// Links without latency can make the events of one instant endless.
@@ -31,9 +31,9 @@ pub fn cancelled_by(session: &dyn Session, what: &Intervention<Tree>) -> Vec<Pla
 pub fn make_move(session: &mut dyn Session, what: Intervention<Tree>) -> Result<EventId, Refusal> {
     session.validate(&what)?;
     for part in cancelled_by(session, &what) {
-        session.intervene(Control::Cancel(part).intervention())?;
+        session.intervene(Intervention::Control(Control::Cancel(part)))?;
     }
-    let only_makes_due = matches!(Decoded::of(&what), Decoded::Deliver(_) | Decoded::Fire(..) | Decoded::Resume(_));
+    let only_makes_due = matches!(what, Intervention::Deliver(_) | Intervention::Fire(..) | Intervention::Resume(_));
     let event = session.intervene(what)?;
     if is_by_hand(session) {
         // Only writes and losses are left to happen by themselves.
@@ -74,7 +74,7 @@ pub fn send_paced(session: &mut dyn Session) -> usize {
 
 /// Whether an intervention is a timeout of [`send_paced`]. It belongs to the move before it, and does not count as one.
 pub fn is_paced(session: &dyn Session, done: &Planned<Tree>) -> bool {
-    let Decoded::Fire(_, Some(name)) = Decoded::of(&done.what) else { return false };
+    let Intervention::Fire(_, Some(name)) = &done.what else { return false };
     only_paces(&session.scenario().protocol, name)
         && session.trace().is_by_hand(begun(done.when, session.trace()).events)
 }

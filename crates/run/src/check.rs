@@ -12,8 +12,8 @@ use crate::{names, start_table};
 use netsplit_protocols::any::Obstacle;
 use netsplit_protocols::{About, FieldKind, Impossible, OpForm, Words, words};
 use netsplit_sim::{
-    Bilingual, Clock, Decoded, Intervention, Latency, Localise, MsgName, NodeId, Planned, Span, Target, Time, Timing,
-    Topology, told,
+    Bilingual, Clock, Intervention, Latency, Localise, MsgName, NodeId, Planned, Span, Target, Time, Timing, Topology,
+    told,
 };
 use netsplit_text::words::Misspelt;
 use serde_json::Value;
@@ -306,51 +306,51 @@ impl Checker<'_> {
     }
 
     fn intervention(&self, what: &Intervention<Tree>) -> Verdict {
-        match Decoded::of(what) {
-            Decoded::Crash(target, _)
-            | Decoded::Restart(target)
-            | Decoded::Pause(target)
-            | Decoded::Resume(target)
-            | Decoded::Wipe(target)
-            | Decoded::Turn(target, _) => self.target(target),
-            Decoded::Fire(target, timer) => {
+        match what {
+            Intervention::Crash(target, _)
+            | Intervention::Restart(target)
+            | Intervention::Pause(target)
+            | Intervention::Resume(target)
+            | Intervention::Wipe(target)
+            | Intervention::Turn(target, _) => self.target(target),
+            Intervention::Fire(target, timer) => {
                 self.target(target)?;
-                timer.map_or(Ok(()), |name| short(name, LONGEST_NAME))
+                timer.as_deref().map_or(Ok(()), |name| short(name, LONGEST_NAME))
             }
-            Decoded::Clock(target, offset, drift) => {
+            Intervention::Clock(target, offset, drift) => {
                 self.target(target)?;
                 duration(Span(offset.unsigned_abs()))?;
                 let most = Clock::MAX_DRIFT;
-                ensure((-most..=most).contains(&drift), || Problem::Drift { given: drift, most })
+                ensure((-most..=most).contains(drift), || Problem::Drift { given: *drift, most })
             }
-            Decoded::Disk(target, write, _) => {
+            Intervention::Disk(target, write, _) => {
                 self.target(target)?;
-                duration(write)
+                duration(*write)
             }
-            Decoded::Invoke(target, op) => {
+            Intervention::Invoke(target, op) => {
                 self.target(target)?;
                 self.op(op)
             }
-            Decoded::Cut(from, to) | Decoded::Mend(from, to) => self.target_pair(from, to),
-            Decoded::Relink(from, to, behaviour) => {
+            Intervention::Cut(from, to) | Intervention::Mend(from, to) => self.target_pair(from, to),
+            Intervention::Relink(from, to, behaviour) => {
                 self.target_pair(from, to)?;
-                link(&behaviour)
+                link(behaviour)
             }
-            Decoded::Partition(groups) => self.partition(groups),
-            Decoded::Heal => Ok(()),
-            Decoded::Control(_) => {
+            Intervention::Partition(groups) => self.partition(groups),
+            Intervention::Heal => Ok(()),
+            Intervention::Control(_) => {
                 const REFUSAL: Words = words("a program cannot be played by hand", "程序不能手动运行");
                 let can_play = Capabilities::of(self.scenario).can_play_by_hand;
                 ensure(can_play, || Problem::Impossible(Impossible::new("timeline", REFUSAL)))
             }
-            Decoded::Network(behaviour) => link(&behaviour),
-            Decoded::Drop(message)
-            | Decoded::Duplicate(message)
-            | Decoded::Deliver(message)
-            | Decoded::Damage(message) => self.message(&message),
-            Decoded::Delay(message, by) => {
-                self.message(&message)?;
-                duration(by).within("by")
+            Intervention::Network(behaviour) => link(behaviour),
+            Intervention::Drop(message)
+            | Intervention::Duplicate(message)
+            | Intervention::Deliver(message)
+            | Intervention::Damage(message) => self.message(message),
+            Intervention::Delay(message, by) => {
+                self.message(message)?;
+                duration(*by).within("by")
             }
         }
     }

@@ -208,7 +208,7 @@ impl Moved {
     }
     fn intervention(&self, what: &Intervention<Tree>) -> Option<Intervention<Tree>> {
         Some(match what {
-            Intervention::Crash(target) => Intervention::Crash(self.target(target)?),
+            Intervention::Crash(target, mode) => Intervention::Crash(self.target(target)?, *mode),
             Intervention::Restart(target) => Intervention::Restart(self.target(target)?),
             Intervention::Wipe(target) => Intervention::Wipe(self.target(target)?),
             Intervention::Pause(target) => Intervention::Pause(self.target(target)?),
@@ -231,7 +231,7 @@ impl Moved {
             Intervention::Deliver(name) => Intervention::Deliver(self.message(*name)?),
             Intervention::Damage(name) => Intervention::Damage(self.message(*name)?),
             Intervention::Delay(name, by) => Intervention::Delay(self.message(*name)?, *by),
-            Intervention::Heal | Intervention::Network(_) => what.clone(),
+            Intervention::Heal | Intervention::Network(_) | Intervention::Control(_) => what.clone(),
         })
     }
 

@@ -4,7 +4,7 @@
 use crate::tree::Tree;
 use netsplit_conditions::timeline_key;
 use netsplit_protocols::{Words, words};
-use netsplit_sim::{Control, Intervention, InterventionKind};
+use netsplit_sim::{Intervention, InterventionKind};
 
 /// A row of the table.
 #[derive(PartialEq, Eq, Debug)]
@@ -83,7 +83,7 @@ const FAMILIES: [(FaultKind, &str, Words); 13] = [
 
 /// The row of an intervention.
 pub fn of(what: &Intervention<Tree>) -> &'static Fault {
-    if Control::of(what).is_some() { BY_HAND } else { of_kind(what.kind()) }
+    if matches!(what, Intervention::Control(_)) { BY_HAND } else { of_kind(what.kind()) }
 }
 
 /// The row of an intervention in a trace, which keeps only its kind.

@@ -13,9 +13,7 @@ use crate::session::{Refusal, Session};
 use crate::start::open;
 use crate::tree::Tree;
 use netsplit_protocols::{Bug, Invariant};
-use netsplit_sim::{
-    Condition, Control, Decoded, Intervention, Moment, MsgName, NodeId, Planned, Span, Target, Time, Violation,
-};
+use netsplit_sim::{Condition, Control, Intervention, Moment, MsgName, NodeId, Planned, Span, Target, Time, Violation};
 use netsplit_text::{Bilingual, Localise, told};
 
 /// The run of a stall goes on by itself for at most this time, and this number of events.
@@ -137,7 +135,7 @@ pub(crate) fn play_to_end(scenario: &Scenario) -> Result<Box<dyn Session>, Unpla
 
 /// Lets a run by hand go on by itself, until it violates an invariant or has had time enough to stall.
 pub fn run_on(session: &mut dyn Session) {
-    if session.intervene(Control::ByHand(false).intervention()).is_ok() {
+    if session.intervene(Intervention::Control(Control::ByHand(false))).is_ok() {
         session.advance(session.cursor().time + LONGEST_STALL, MOST_EVENTS);
     }
 }
@@ -147,7 +145,7 @@ pub fn run_on(session: &mut dyn Session) {
 /// # Errors
 /// It cannot be played.
 pub fn open_by_hand(scenario: Scenario) -> Result<Box<dyn Session>, Refusal> {
-    let timeline = vec![Planned { when: Moment::default(), what: Control::ByHand(true).intervention() }];
+    let timeline = vec![Planned { when: Moment::default(), what: Intervention::Control(Control::ByHand(true)) }];
     let mut session = open(Scenario { timeline, workload: Vec::new(), ..scenario })?;
     session.advance(Time::ZERO, u32::MAX);
     Ok(session)
@@ -236,11 +234,11 @@ impl Move {
 fn has_effect(what: &Intervention<Tree>, session: &dyn Session) -> bool {
     let [Target::Node(node)] = what.targets()[..] else { return true };
     let Some(node) = session.nodes().into_iter().nth(node.index()) else { return false };
-    match Decoded::of(what) {
-        Decoded::Fire(_, None) => !node.timers.is_empty(),
-        Decoded::Fire(_, Some(name)) => node.timers.iter().any(|timer| timer.name == name),
-        Decoded::Crash(..) => node.condition != Condition::Down,
-        Decoded::Restart(_) => node.condition == Condition::Down,
+    match what {
+        Intervention::Fire(_, None) => !node.timers.is_empty(),
+        Intervention::Fire(_, Some(name)) => node.timers.iter().any(|timer| timer.name == name.as_str()),
+        Intervention::Crash(..) => node.condition != Condition::Down,
+        Intervention::Restart(_) => node.condition == Condition::Down,
         _ => true,
     }
 }

@@ -4,7 +4,7 @@ use crate::check::check_interventions;
 use crate::edit::{Moved, carry_over};
 use crate::{Scenario, Session, Tree, faults, names};
 use netsplit_protocols::About;
-use netsplit_sim::{Decoded, Intervention, Target};
+use netsplit_sim::{Intervention, Target};
 use netsplit_text::{Bilingual, Localise, told};
 use std::collections::BTreeMap;
 
@@ -74,8 +74,8 @@ impl Rival {
 
 /// Another protocol has other messages and timers, and a partition that lacks a node is another partition.
 fn means_the_same(own: &Intervention<Tree>, carried: &Intervention<Tree>) -> bool {
-    use Decoded::{Damage, Delay, Deliver, Drop, Duplicate, Fire};
-    match Decoded::of(own) {
+    use Intervention::{Damage, Delay, Deliver, Drop, Duplicate, Fire};
+    match own {
         Drop(_) | Duplicate(_) | Deliver(_) | Delay(..) | Damage(_) | Fire(_, Some(_)) => false,
         _ => own.targets().len() == carried.targets().len(),
     }
@@ -92,7 +92,7 @@ mod tests {
         let text = "protocol = 'raft'\nnodes = { server = 7, client = 1 }\ntimeline = [\
             { at = '1s', crash = 'leader' }, { at = '1s', crash = 'n7' }, { at = '2s', pause = 'c1' }]";
         let mut run = file::open(text).unwrap();
-        let by_hand = Intervention::Crash(NodeId(0).into());
+        let by_hand = Intervention::crash(NodeId(0).into());
         run.intervene(by_hand.clone()).unwrap();
         let abd = catalogue::about("abd").unwrap();
         let Rival { scenario, left_out } = Rival::of(&*run, abd);

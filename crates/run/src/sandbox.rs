@@ -14,7 +14,7 @@ use crate::start_table::has_start;
 use crate::tree::Tree;
 use netsplit_protocols::About;
 use netsplit_protocols::picture::PictureKind;
-use netsplit_sim::{Decoded, Link, Time, told};
+use netsplit_sim::{Intervention, Link, Time, told};
 pub(crate) use setup::{FirstRequest, Setup};
 
 /// A sandbox opens after at most so many events, even if it is so large that it is not ready then.
@@ -38,8 +38,7 @@ pub fn is_sandbox(scenario: &Scenario) -> bool {
 /// Whether a scenario is a sandbox without the moves of a saved run. Wrong clocks at the start are a part of the scene.
 pub fn is_unplayed_sandbox(scenario: &Scenario) -> bool {
     let mut plan = scenario.timeline.iter();
-    is_sandbox(scenario)
-        && plan.all(|it| it.when.at == Time::ZERO && matches!(Decoded::of(&it.what), Decoded::Clock(..)))
+    is_sandbox(scenario) && plan.all(|it| it.when.at == Time::ZERO && matches!(it.what, Intervention::Clock(..)))
 }
 
 /// Plays a sandbox that has just been opened until it is ready for a person's first action. Any other run stays as it is.

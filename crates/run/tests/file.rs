@@ -33,7 +33,7 @@ fn every_form_is_understood() {
     assert_eq!((names.len(), count("cut"), count("mend")), (DEEDS.len() + 5, 4, 3));
     names.dedup();
     assert_eq!(names, DEEDS);
-    assert_eq!(scenario.timeline[0].what, Intervention::Crash(Target::Role("leader".to_owned())));
+    assert_eq!(scenario.timeline[0].what, Intervention::crash(Target::Role("leader".to_owned())));
     assert_eq!(scenario.timeline[1].when.after, 2);
     assert_eq!(scenario.timeline[5].what, Intervention::Clock(NodeId(2).into(), -20_000_000, 200));
     assert_eq!(scenario.workload[0].keys, 3);
@@ -268,7 +268,7 @@ proptest! {
 #[test]
 fn what_people_did_after_the_end_makes_the_scenario_longer() {
     let late = Time::ZERO + Span::secs(9);
-    let crash = Planned { when: Moment { at: late, after: 0 }, what: Intervention::Crash(NodeId(0).into()) };
+    let crash = Planned { when: Moment { at: late, after: 0 }, what: Intervention::crash(NodeId(0).into()) };
     let scenario = gallery::find("raft/calm").unwrap().with_deeds(&[crash]);
     assert_eq!(scenario.until, late);
     assert_eq!(parse(&print(&scenario)), Ok(scenario));

@@ -153,7 +153,7 @@ fn hostile_input_costs_little() {
         let repeated = wire::link(&vec![byte; 250 << 10]);
         refused("one byte repeated", || link(&repeated));
     }
-    let nobody = doing(vec![Intervention::Crash(Target::Node(NodeId(60_000))); 20_000]);
+    let nobody = doing(vec![Intervention::crash(Target::Node(NodeId(60_000))); 20_000]);
     refused("many crashes of nobody", || link(&nobody));
     let heals = doing(vec![Intervention::Heal; 20_000]);
     measured("as many interventions as there may be", || link(&heals));

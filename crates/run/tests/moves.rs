@@ -48,7 +48,7 @@ fn candidate(change: impl FnOnce(&mut Scenario)) -> Box<dyn Session> {
     let mut scenario = gallery::find("raft/sandbox").unwrap();
     change(&mut scenario);
     let mut run = open(scenario).unwrap();
-    make_move(&mut *run, Control::ByHand(true).intervention()).unwrap();
+    make_move(&mut *run, Intervention::Control(Control::ByHand(true))).unwrap();
     make_move(&mut *run, Intervention::Fire(NodeId(2).into(), None)).unwrap();
     run
 }
@@ -122,7 +122,7 @@ fn a_timer_expires_when_it_is_due_and_overdue_ones_start_again_afterwards() {
     assert_eq!(run.cursor().time, due);
     play(&mut *run, at(500));
     assert!(run.nodes()[0].timers[0].due < at(500), "n1 is overdue");
-    make_move(&mut *run, Control::ByHand(false).intervention()).unwrap();
+    make_move(&mut *run, Intervention::Control(Control::ByHand(false))).unwrap();
     play(&mut *run, at(1_000));
     let face = run.nodes()[2].face.clone().unwrap();
     assert_eq!((face.role, face.headline), ("leader", Some(("term", 1))));

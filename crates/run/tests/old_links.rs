@@ -68,7 +68,7 @@ fn clicks() -> Link {
         Tree::Map([("put".to_owned(), Tree::Map(fields.into()))].into())
     };
     let clicks: Vec<Intervention<Tree>> = vec![
-        Intervention::Crash(leader()),
+        Intervention::crash(leader()),
         Intervention::Invoke(NodeId(5).into(), op("1")),
         Intervention::Partition(vec![vec![NodeId(1).into(), NodeId(2).into()]]),
         Intervention::Heal,
@@ -94,12 +94,12 @@ fn clicks() -> Link {
 fn by_hand() -> Link {
     let mut session = open(gallery::find("raft/intro").unwrap()).unwrap();
     session.advance(Time::ZERO + Span::millis(173), u32::MAX);
-    make_move(&mut *session, Control::ByHand(true).intervention()).unwrap();
+    make_move(&mut *session, Intervention::Control(Control::ByHand(true))).unwrap();
     for nth in [4, 1, 3, 0, 0] {
         let picked = possible_moves(&*session).swap_remove(nth);
         make_move(&mut *session, picked).unwrap();
     }
-    make_move(&mut *session, Control::ByHand(false).intervention()).unwrap();
+    make_move(&mut *session, Intervention::Control(Control::ByHand(false))).unwrap();
     session.advance(Time::ZERO + Span::secs(1), u32::MAX);
     of(&*session, View::default())
 }

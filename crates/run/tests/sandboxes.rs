@@ -23,7 +23,7 @@ fn ready(scenario: Scenario) -> Box<dyn Session> {
 
 fn by_hand(scenario: Scenario) -> Box<dyn Session> {
     let mut run = ready(scenario);
-    make_move(&mut *run, Control::ByHand(true).intervention()).unwrap();
+    make_move(&mut *run, Intervention::Control(Control::ByHand(true))).unwrap();
     run
 }
 
@@ -154,7 +154,7 @@ fn another_node_leads_within_seconds_of_the_leaders_crash() {
     for protocol in ["bully", "multi-paxos"] {
         let mut run = ready(sandbox(protocol));
         let first = leader(&*run).expect("it starts with a leader");
-        make_move(&mut *run, Intervention::Crash(first.into())).unwrap();
+        make_move(&mut *run, Intervention::crash(first.into())).unwrap();
         watch(&mut *run, 5);
         assert!(leader(&*run).is_some_and(|next| next != first), "{protocol}");
     }

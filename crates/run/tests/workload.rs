@@ -118,7 +118,7 @@ fn going_back_and_undoing_leave_a_closed_loop_as_it_was() {
     for at in [1_500, 1_013, 2_222] {
         play(&mut *session);
         session.seek_time(Time::ZERO + Span::millis(at));
-        session.intervene(Intervention::Crash(NodeId(0).into())).expect("a crash");
+        session.intervene(Intervention::crash(NodeId(0).into())).expect("a crash");
         let disturbed = play(&mut *session);
         assert_ne!(disturbed.1, undisturbed.1);
         let mut again = fresh();

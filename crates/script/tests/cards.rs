@@ -35,7 +35,7 @@ fn a_write_shows_on_the_message_the_card_and_the_disk() {
     let contents = lab.0.world().in_flight().filter_map(|(_, mail)| Script::content(&mail.body));
     assert_eq!(contents.map(|it| it.text(&[]).en).collect::<Vec<_>>(), ["yes, x=red round 7"]);
     assert_eq!(card(lab.play(500), 1).text(&[]).en, "heard n1; values x=red");
-    lab.0.intervene(Intervention::Crash(NodeId(0).into()));
+    lab.0.intervene(Intervention::crash(NodeId(0).into()));
     let disk = card(lab.play(1), 0);
     assert_eq!(disk.text(&[]).en, "values x=red; log red");
     assert_eq!(disk.rows.iter().map(|row| row.kind).collect::<Vec<_>>(), [RowKind::Keys, RowKind::Log]);

@@ -45,7 +45,7 @@ fn every_flood_ends_at_a_limit() {
     ends_at("records", "ping-pong", &mut Lab::new(ECHO, 2));
     let many = "on start { start timer t in 1ms } on n() { }
         on timer t { for i in 0..100 { send n() to peers } start timer t in 1ms }";
-    ends_at("records", "to a crashed node", Lab::new(many, 2).with(Intervention::Crash(node(1))));
+    ends_at("records", "to a crashed node", Lab::new(many, 2).with(Intervention::crash(node(1))));
     ends_at("records", "over a cut link", Lab::new(many, 2).with(Intervention::Cut(node(0), node(1))));
     ends_at("MB", "to a paused node", Lab::new(many, 2).with(Intervention::Pause(node(1))));
     let fresh = ticking("send news(big + [1]) to peers");
@@ -70,7 +70,7 @@ fn every_flood_ends_at_a_limit() {
     let mut lab = Lab::new("disk big = [0] on request fill() { for i in 0..15 { big += big } }", 100);
     for number in 0..100 {
         if lab.0.limit_reached().is_none() {
-            lab.ask(number, r#"{"fill": {}}"#).with(Intervention::Crash(node(number)));
+            lab.ask(number, r#"{"fill": {}}"#).with(Intervention::crash(node(number)));
         }
     }
     ends_at("MB", "the disks of crashed nodes", &mut lab);

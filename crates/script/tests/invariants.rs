@@ -25,7 +25,7 @@ fn counter(seen: &str) -> Lab {
 }
 
 fn reboot(lab: &mut Lab) -> &mut Lab {
-    lab.with(Intervention::Crash(NodeId(0).into())).with(Intervention::Restart(NodeId(0).into()))
+    lab.with(Intervention::crash(NodeId(0).into())).with(Intervention::Restart(NodeId(0).into()))
 }
 
 #[test]

@@ -116,7 +116,7 @@ fn messages_timers_and_requests_arrive() {
 fn a_crash_leaves_what_is_on_the_disk() {
     let mut lab = Lab::new(RUMOUR, 4);
     lab.ask(1, r#"{"tell": {"what": "x"}}"#).play(200);
-    lab.0.intervene(Intervention::Crash(NodeId(0).into()));
+    lab.0.intervene(Intervention::crash(NodeId(0).into()));
     lab.0.intervene(Intervention::Restart(NodeId(0).into()));
     assert_eq!((lab.value(0, "heard"), lab.value(0, "from_whom")), ("x".into(), "none".into()));
 }

@@ -136,7 +136,7 @@ fn a_mistake_stops_its_node_alone() {
     lab.play(1).ask(0, r#"{"go": {}}"#).play(1);
     assert_eq!(lab.mistake(script).map(|(place, _)| place).as_deref(), Some("n / 0"));
     assert_eq!(lab.value(1, "n"), "1");
-    lab.0.intervene(netsplit_sim::Intervention::Crash(netsplit_sim::NodeId(0).into()));
+    lab.0.intervene(netsplit_sim::Intervention::crash(netsplit_sim::NodeId(0).into()));
     lab.0.intervene(netsplit_sim::Intervention::Restart(netsplit_sim::NodeId(0).into()));
     assert_eq!(lab.value(0, "n"), "2");
 }

@@ -78,7 +78,7 @@ fn lost_disks_and_damaged_messages_end_no_run() {
         for seed in 0..15 {
             let mut scenario = generate(&base(about), seed);
             for planned in &mut scenario.timeline {
-                if let Intervention::Crash(target) = &planned.what {
+                if let Intervention::Crash(target, _) = &planned.what {
                     planned.what = Intervention::Wipe(target.clone());
                 }
             }

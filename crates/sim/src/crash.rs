@@ -4,14 +4,11 @@
 //! A handler takes no time, so such a crash comes after it, and takes back its later effects. Nobody can tell the
 //! difference, as long as the node has had no other input and its messages have not left. And whoever plans the crash has
 //! seen the handler already.
-//!
-//! `Intervention` is released and gets no variant. So the crash is stored as a `Fire` with a name that no timer can have,
-//! and its kind is `Crash`. Only this file reads and writes that name.
 
-const PREFIX: &str = "crash/";
+use serde::{Deserialize, Serialize};
 
 /// How a node crashes. The default is an ordinary crash.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct CrashMode {
     /// Only so many effects of its latest handler have happened; more, if a later one is a message that has left.
     pub effects: Option<u16>,
@@ -23,20 +20,8 @@ pub struct CrashMode {
 }
 
 impl CrashMode {
-    pub(crate) fn name(self) -> String {
-        let effects = self.effects.map(|it| it.to_string()).unwrap_or_default();
-        let power_cut = self.power_cut.map(|it| it.to_string()).unwrap_or_default();
-        let emptied = self.emptied.map(|it| format!("/{it}")).unwrap_or_default();
-        format!("{PREFIX}{effects}/{power_cut}{emptied}")
-    }
-
-    pub(crate) fn named(name: &str) -> Option<CrashMode> {
-        let (effects, rest) = name.strip_prefix(PREFIX)?.split_once('/')?;
-        let (power_cut, emptied) = rest.split_once('/').unwrap_or((rest, ""));
-        Some(CrashMode {
-            effects: effects.parse().ok(),
-            emptied: emptied.parse().ok(),
-            power_cut: power_cut.parse().ok(),
-        })
+    /// Whether the node crashes between two handlers, and keeps all that it has written.
+    pub fn is_ordinary(self) -> bool {
+        self == CrashMode::default()
     }
 }

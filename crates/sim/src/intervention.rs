@@ -1,5 +1,6 @@
 //! Interventions: the faults and client requests that users, scenarios and sweeps inject into a run, as data.
 
+use crate::control::{Control, PlanPart};
 use crate::crash::CrashMode;
 use crate::ids::{MsgName, NodeId};
 use crate::liar::Manner;
@@ -24,10 +25,10 @@ impl From<NodeId> for Target {
 }
 
 /// A change to the world, or a client's request, at one moment of a run.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Intervention<Op> {
     /// The process stops and loses everything but its disk.
-    Crash(Target),
+    Crash(Target, CrashMode),
     /// The process starts from its disk; nothing happens if it is up.
     Restart(Target),
     /// The process stops for a while without noticing, as in a long garbage collection.
@@ -70,25 +71,29 @@ pub enum Intervention<Op> {
     /// Corrupts a field of a message in flight, using [`Protocol::forge`](crate::Protocol::forge). Nothing happens if
     /// the protocol does not implement that method.
     Damage(MsgName),
+    /// Changes who drives the run.
+    Control(Control),
 }
 
-impl CrashMode {
-    /// The intervention that crashes a node in this way.
-    pub fn at<Op>(self, target: Target) -> Intervention<Op> {
-        if self == CrashMode::default() {
-            Intervention::Crash(target)
-        } else {
-            Intervention::Fire(target, Some(self.name()))
-        }
+impl PlanPart {
+    /// The part that an intervention belongs to.
+    pub fn of<Op>(what: &Intervention<Op>) -> PlanPart {
+        if matches!(what, Intervention::Invoke(..)) { PlanPart::Requests } else { PlanPart::Faults }
     }
 
-    /// Nothing if the intervention is no crash.
-    pub fn of<Op>(what: &Intervention<Op>) -> Option<CrashMode> {
-        match what {
-            Intervention::Crash(_) => Some(CrashMode::default()),
-            Intervention::Fire(_, Some(name)) => CrashMode::named(name),
-            _ => None,
+    /// The part that an intervention cancels, if it does.
+    pub fn cancelled_by<Op>(what: &Intervention<Op>) -> Option<PlanPart> {
+        match Control::of(what)? {
+            Control::Cancel(part) => Some(part),
+            Control::ByHand(_) => None,
         }
+    }
+}
+
+impl Control {
+    /// The control that an intervention is, if it is one.
+    pub fn of<Op>(what: &Intervention<Op>) -> Option<Control> {
+        if let Intervention::Control(control) = what { Some(*control) } else { None }
     }
 }
 
@@ -132,7 +137,7 @@ fn order(moments: Vec<Moment>) -> Vec<usize> {
 macro_rules! targets {
     ($of:expr, $iter:ident) => {
         match $of {
-            Intervention::Crash(target)
+            Intervention::Crash(target, _)
             | Intervention::Restart(target)
             | Intervention::Pause(target)
             | Intervention::Resume(target)
@@ -148,6 +153,7 @@ macro_rules! targets {
             Intervention::Partition(groups) => groups.$iter().flatten().collect(),
             Intervention::Heal
             | Intervention::Network(_)
+            | Intervention::Control(_)
             | Intervention::Drop(_)
             | Intervention::Duplicate(_)
             | Intervention::Deliver(_)
@@ -189,7 +195,7 @@ kinds! {
     Partition = "partition", "The network is partitioned.";
     Heal = "heal", "All of it is mended.";
     Relink = "link", "A link behaves in another way.";
-    Network = "network", "All links do.";
+    Network = "network", "All links do, or playing by hand begins or ends.";
     Drop = "drop", "A message is lost.";
     Duplicate = "duplicate", "It arrives twice.";
     Deliver = "deliver", "It arrives at once.";
@@ -213,14 +219,18 @@ impl InterventionKind {
 }
 
 impl<Op> Intervention<Op> {
+    /// An ordinary crash.
+    pub fn crash(target: Target) -> Self {
+        Intervention::Crash(target, CrashMode::default())
+    }
+
     /// Its kind.
     pub fn kind(&self) -> InterventionKind {
         match self {
-            Intervention::Crash(_) => InterventionKind::Crash,
+            Intervention::Crash(..) => InterventionKind::Crash,
             Intervention::Restart(_) => InterventionKind::Restart,
             Intervention::Pause(_) => InterventionKind::Pause,
             Intervention::Resume(_) => InterventionKind::Resume,
-            Intervention::Fire(_, Some(name)) if CrashMode::named(name).is_some() => InterventionKind::Crash,
             Intervention::Fire(..) => InterventionKind::Fire,
             Intervention::Clock(..) => InterventionKind::Clock,
             Intervention::Disk(..) => InterventionKind::Disk,
@@ -230,7 +240,7 @@ impl<Op> Intervention<Op> {
             Intervention::Partition(_) => InterventionKind::Partition,
             Intervention::Heal => InterventionKind::Heal,
             Intervention::Relink(..) => InterventionKind::Relink,
-            Intervention::Network(_) => InterventionKind::Network,
+            Intervention::Network(_) | Intervention::Control(_) => InterventionKind::Network,
             Intervention::Drop(_) => InterventionKind::Drop,
             Intervention::Duplicate(_) => InterventionKind::Duplicate,
             Intervention::Deliver(_) => InterventionKind::Deliver,
@@ -254,7 +264,7 @@ impl<Op> Intervention<Op> {
     pub fn try_map_op<To, E>(self, form: impl FnOnce(Op) -> Result<To, E>) -> Result<Intervention<To>, E> {
         Ok(match self {
             Intervention::Invoke(target, op) => Intervention::Invoke(target, form(op)?),
-            Intervention::Crash(target) => Intervention::Crash(target),
+            Intervention::Crash(target, mode) => Intervention::Crash(target, mode),
             Intervention::Restart(target) => Intervention::Restart(target),
             Intervention::Pause(target) => Intervention::Pause(target),
             Intervention::Resume(target) => Intervention::Resume(target),
@@ -274,6 +284,7 @@ impl<Op> Intervention<Op> {
             Intervention::Turn(target, manner) => Intervention::Turn(target, manner),
             Intervention::Wipe(target) => Intervention::Wipe(target),
             Intervention::Damage(name) => Intervention::Damage(name),
+            Intervention::Control(control) => Intervention::Control(control),
         })
     }
 
@@ -301,7 +312,7 @@ impl<Op> Intervention<Op> {
             | Intervention::Deliver(name)
             | Intervention::Damage(name)
             | Intervention::Delay(name, _) => Some(*name),
-            Intervention::Crash(_)
+            Intervention::Crash(..)
             | Intervention::Restart(_)
             | Intervention::Pause(_)
             | Intervention::Resume(_)
@@ -315,6 +326,7 @@ impl<Op> Intervention<Op> {
             | Intervention::Heal
             | Intervention::Relink(..)
             | Intervention::Network(_)
+            | Intervention::Control(_)
             | Intervention::Turn(..)
             | Intervention::Wipe(_) => None,
         }

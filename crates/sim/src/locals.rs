@@ -295,7 +295,7 @@ impl<P: Protocol, M: Monitor<P>> Locals<P, M> {
                 Ok(()) => {}
             }
         };
-        let (crash, restart) = (Intervention::Crash(at.into()), Intervention::Restart(at.into()));
+        let (crash, restart) = (Intervention::crash(at.into()), Intervention::Restart(at.into()));
         let process = self.local(after).node.clone();
         if act == Act::Boot {
             let event = EventId(at.0.into());

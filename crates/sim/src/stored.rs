@@ -1,45 +1,79 @@
 //! What an intervention adds to the run's hash. Links store that hash, so no number or order here may change, whatever becomes
 //! of the types. A further kind of intervention or of latency takes the next free number.
+//!
+//! Two kinds are stored as others: a crash with a mode as a timer with a reserved name, and a control as a network with an
+//! impossible latency. Links and the digests of exercises use these forms too.
 
-use crate::digest::StateHasher;
+use crate::control::{Control, PlanPart};
+use crate::crash::CrashMode;
 use crate::ids::MsgName;
 use crate::intervention::{Intervention, Target};
 use crate::latency::Latency;
 use crate::liar::Manner;
 use crate::network::Link;
+use crate::time::Span;
 use std::hash::{Hash, Hasher};
 
 /// A part of an intervention, which hashes as it is stored.
 struct Stored<T>(T);
 
-/// The digest of an intervention.
-pub(crate) fn digest<Op: Hash>(what: &Intervention<Op>) -> u64 {
-    let hasher = &mut StateHasher::default();
-    match what {
-        Intervention::Crash(node) => (0, Stored(node)).hash(hasher),
-        Intervention::Restart(node) => (1, Stored(node)).hash(hasher),
-        Intervention::Pause(node) => (2, Stored(node)).hash(hasher),
-        Intervention::Resume(node) => (3, Stored(node)).hash(hasher),
-        Intervention::Fire(node, None) => (4, Stored(node), 0).hash(hasher),
-        Intervention::Fire(node, Some(timer)) => (4, Stored(node), 1, timer).hash(hasher),
-        Intervention::Clock(node, offset, drift) => (5, Stored(node), offset, drift).hash(hasher),
-        Intervention::Disk(node, latency, lies) => (6, Stored(node), latency, lies).hash(hasher),
-        Intervention::Invoke(node, op) => (7, Stored(node), op).hash(hasher),
-        Intervention::Cut(from, to) => (8, Stored(from), Stored(to)).hash(hasher),
-        Intervention::Mend(from, to) => (9, Stored(from), Stored(to)).hash(hasher),
-        Intervention::Partition(groups) => (10, Stored(&groups[..])).hash(hasher),
-        Intervention::Heal => 11.hash(hasher),
-        Intervention::Relink(from, to, link) => (12, Stored(from), Stored(to), Stored(*link)).hash(hasher),
-        Intervention::Network(link) => (13, Stored(*link)).hash(hasher),
-        Intervention::Drop(message) => (14, Stored(*message)).hash(hasher),
-        Intervention::Duplicate(message) => (15, Stored(*message)).hash(hasher),
-        Intervention::Deliver(message) => (16, Stored(*message)).hash(hasher),
-        Intervention::Delay(message, by) => (17, Stored(*message), by).hash(hasher),
-        Intervention::Turn(node, manner) => (18, Stored(node), Stored(*manner)).hash(hasher),
-        Intervention::Wipe(node) => (19, Stored(node)).hash(hasher),
-        Intervention::Damage(message) => (20, Stored(*message)).hash(hasher),
+const CRASH_PREFIX: &str = "crash/";
+
+/// The name of the timer that stands for a crash in this mode. An ordinary crash is stored as itself.
+pub fn timer_of_crash(mode: CrashMode) -> String {
+    let effects = mode.effects.map(|it| it.to_string()).unwrap_or_default();
+    let power_cut = mode.power_cut.map(|it| it.to_string()).unwrap_or_default();
+    let emptied = mode.emptied.map(|it| format!("/{it}")).unwrap_or_default();
+    format!("{CRASH_PREFIX}{effects}/{power_cut}{emptied}")
+}
+
+/// The mode of the crash that a timer's name stands for. Nothing if the name is not reserved.
+pub fn crash_of_timer(name: &str) -> Option<CrashMode> {
+    let (effects, rest) = name.strip_prefix(CRASH_PREFIX)?.split_once('/')?;
+    let (power_cut, emptied) = rest.split_once('/').unwrap_or((rest, ""));
+    Some(CrashMode { effects: effects.parse().ok(), emptied: emptied.parse().ok(), power_cut: power_cut.parse().ok() })
+}
+
+/// The behaviour of links that stands for a control.
+pub fn link_of_control(control: Control) -> Link {
+    let number = match control {
+        Control::ByHand(true) => 1,
+        Control::ByHand(false) => 2,
+        Control::Cancel(PlanPart::Faults) => 3,
+        Control::Cancel(PlanPart::Requests) => 4,
+    };
+    Link { latency: Latency::Constant(Span::MAX - Span::secs(number)), ..Link::default() }
+}
+
+impl<Op: Hash> Hash for Intervention<Op> {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        match self {
+            Intervention::Crash(node, mode) if mode.is_ordinary() => (0, Stored(node)).hash(hasher),
+            Intervention::Crash(node, mode) => (4, Stored(node), 1, timer_of_crash(*mode)).hash(hasher),
+            Intervention::Restart(node) => (1, Stored(node)).hash(hasher),
+            Intervention::Pause(node) => (2, Stored(node)).hash(hasher),
+            Intervention::Resume(node) => (3, Stored(node)).hash(hasher),
+            Intervention::Fire(node, None) => (4, Stored(node), 0).hash(hasher),
+            Intervention::Fire(node, Some(timer)) => (4, Stored(node), 1, timer).hash(hasher),
+            Intervention::Clock(node, offset, drift) => (5, Stored(node), offset, drift).hash(hasher),
+            Intervention::Disk(node, latency, lies) => (6, Stored(node), latency, lies).hash(hasher),
+            Intervention::Invoke(node, op) => (7, Stored(node), op).hash(hasher),
+            Intervention::Cut(from, to) => (8, Stored(from), Stored(to)).hash(hasher),
+            Intervention::Mend(from, to) => (9, Stored(from), Stored(to)).hash(hasher),
+            Intervention::Partition(groups) => (10, Stored(&groups[..])).hash(hasher),
+            Intervention::Heal => 11.hash(hasher),
+            Intervention::Relink(from, to, link) => (12, Stored(from), Stored(to), Stored(*link)).hash(hasher),
+            Intervention::Network(link) => (13, Stored(*link)).hash(hasher),
+            Intervention::Control(control) => (13, Stored(link_of_control(*control))).hash(hasher),
+            Intervention::Drop(message) => (14, Stored(*message)).hash(hasher),
+            Intervention::Duplicate(message) => (15, Stored(*message)).hash(hasher),
+            Intervention::Deliver(message) => (16, Stored(*message)).hash(hasher),
+            Intervention::Delay(message, by) => (17, Stored(*message), by).hash(hasher),
+            Intervention::Turn(node, manner) => (18, Stored(node), Stored(*manner)).hash(hasher),
+            Intervention::Wipe(node) => (19, Stored(node)).hash(hasher),
+            Intervention::Damage(message) => (20, Stored(*message)).hash(hasher),
+        }
     }
-    hasher.finish()
 }
 
 impl Hash for Stored<&Target> {

@@ -5,7 +5,7 @@
 use crate::Tag;
 use crate::control::Control;
 use crate::ids::{EventId, MsgId, MsgName, NodeId};
-use crate::intervention::InterventionKind;
+use crate::intervention::{Intervention, InterventionKind};
 use crate::process::Protocol;
 use crate::recorder::{Ending, Kind, Recorder, Sent};
 use crate::time::Time;
@@ -177,7 +177,7 @@ pub struct Trace {
     messages: Column<MessageRow>,
     lines: Column<u16>,
     faults: Vec<FaultRow>,
-    /// The events at which playing by hand began or ended.
+    /// The events at which playing by hand began or ended. Monitors ask at every event, so `faults` is too long to search.
     switches: Vec<(EventId, bool)>,
     /// The forged messages, in order. They are few, so a separate list keeps the rows small.
     lies: Vec<MsgId>,
@@ -408,8 +408,8 @@ impl<P: Protocol> Recorder<P> for Tracer<'_, P> {
             Kind::Timer(name) => What::Timer(name),
             Kind::Durable => What::Durable,
             Kind::Fault(fault, aim) => {
-                if let Some(Control::ByHand(by_hand)) = Control::of(fault) {
-                    self.trace.switches.push((id, by_hand));
+                if let Intervention::Control(Control::ByHand(by_hand)) = fault {
+                    self.trace.switches.push((id, *by_hand));
                 }
                 What::Fault(self.trace.note(id, fault.kind(), aim))
             }

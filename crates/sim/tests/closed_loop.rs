@@ -52,7 +52,7 @@ fn who_is_not_answered_loses_patience_and_a_late_answer_changes_nothing() {
 
 #[test]
 fn nobody_there_is_no_answer() {
-    let run = play(&[(5, Intervention::Crash(NodeId(0).into()))], asks_every(3, 7, NodeId(0)));
+    let run = play(&[(5, Intervention::crash(NodeId(0).into()))], asks_every(3, 7, NodeId(0)));
     assert_eq!(asked_at(&run), [10, 20, 30, 40, 50]);
     assert!(run.history().operations().iter().all(|operation| operation.answer.is_none()));
     let run = play(&[], asks_every(3, 7, Target::Role("nobody".to_owned())));

@@ -106,7 +106,7 @@ fn effects_wait_for_the_disk_and_a_crash_loses_what_was_not_written() {
     assert_eq!(run.world().view(N1).unwrap().disk.written, 100);
 
     let mut plan = throw.to_vec();
-    plan.push((110, Intervention::Crash(N1.into())));
+    plan.push((110, Intervention::crash(N1.into())));
     plan.push((115, Intervention::Restart(N1.into())));
     let run = play(slow, &plan, ms(200));
     assert_eq!(run.trace().sent(), 0);
@@ -134,7 +134,7 @@ fn a_disk_that_lies_lets_effects_out_at_once_and_loses_them_in_a_crash() {
     let lying = Setup { disk: (Span::millis(20), true), ..bounce::setup(2, 1, Rules { balls: 0, durable: true }) };
     let plan = [
         (100, Intervention::Invoke(N1.into(), Throw)),
-        (110, Intervention::Crash(N1.into())),
+        (110, Intervention::crash(N1.into())),
         (115, Intervention::Restart(N1.into())),
     ];
     let run = play(lying, &plan, ms(200));
@@ -146,7 +146,7 @@ fn a_disk_that_lies_lets_effects_out_at_once_and_loses_them_in_a_crash() {
 #[test]
 fn a_crash_leaves_the_disk_and_nothing_else() {
     let setup = bounce::setup(3, 5, Rules { balls: 1, durable: true });
-    let plan = [(100, Intervention::Crash(N2.into())), (150, Intervention::Restart(N2.into()))];
+    let plan = [(100, Intervention::crash(N2.into())), (150, Intervention::Restart(N2.into()))];
     let run = play(setup, &plan, ms(150));
     let before = run.world_after(run.trace().first_after(ms(99)));
     let written = before.view(N2).unwrap().disk.written;
@@ -162,7 +162,7 @@ fn a_crash_leaves_the_disk_and_nothing_else() {
 fn a_node_that_lost_its_disk_starts_as_it_did_the_first_time() {
     let slow = Setup { disk: (Span::millis(3), false), ..bounce::setup(3, 5, Rules { balls: 1, durable: true }) };
     for down_before in [false, true] {
-        let crash = down_before.then_some((90, Intervention::Crash(N2.into())));
+        let crash = down_before.then_some((90, Intervention::crash(N2.into())));
         let plan = [(100, Intervention::Wipe(N2.into())), (150, Intervention::Restart(N2.into()))];
         let plan: Vec<_> = crash.into_iter().chain(plan).collect();
         let run = play(slow.clone_for_test(), &plan, ms(150));
@@ -348,7 +348,7 @@ fn a_message_can_be_dropped_doubled_delivered_and_delayed_in_flight() {
 
 #[test]
 fn vector_clocks_tell_happens_before() {
-    let run = play(usual(2), &[(40, Intervention::Crash(N3.into()))], ms(60));
+    let run = play(usual(2), &[(40, Intervention::crash(N3.into()))], ms(60));
     let trace = run.trace();
     let clocks: Vec<_> = trace.events().map(|(id, _)| vector(trace, id, 5)).collect();
     for (a, row_a) in trace.events() {

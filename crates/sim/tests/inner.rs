@@ -111,8 +111,8 @@ fn plan() -> Vec<Planned<Throw>> {
     let at = |ms: u64, what| Planned { when: Moment { at: Time(ms * 1_000_000), after: 0 }, what };
     vec![
         at(40, Intervention::Invoke(NodeId(1).into(), Throw)),
-        at(41, Intervention::Crash(NodeId(1).into())),
-        at(60, Intervention::Crash(NodeId(2).into())),
+        at(41, Intervention::crash(NodeId(1).into())),
+        at(60, Intervention::crash(NodeId(2).into())),
         at(90, Intervention::Restart(NodeId(1).into())),
         at(95, Intervention::Clock(NodeId(3).into(), 5, 200_000)),
         at(99, Intervention::Restart(NodeId(2).into())),

@@ -46,7 +46,7 @@ fn some_deed(dice: &mut Dice) -> Intervention<Throw> {
     let other = NodeId(dice.below(5) as u16);
     let message = MsgName { from: node, to: other, nth: dice.below(60) as u32, copy: 0 };
     match dice.below(15) {
-        0 => Intervention::Crash(node.into()),
+        0 => Intervention::crash(node.into()),
         1 | 2 => Intervention::Restart(node.into()),
         3 => Intervention::Pause(node.into()),
         4 => Intervention::Resume(node.into()),

@@ -200,8 +200,8 @@ fn whoever_follows_a_lesson_is_never_warned() {
 fn wrong_actions(step: &Step, session: &dyn Session) -> Vec<Intervention<Tree>> {
     let (first, last) = (Target::Node(NodeId(0)), Target::Node(NodeId(session.names().len() as u16 - 1)));
     let mut all = vec![
-        Intervention::Crash(first.clone()),
-        Intervention::Crash(last),
+        Intervention::crash(first.clone()),
+        Intervention::crash(last),
         Intervention::Pause(Target::Node(NodeId(1))),
         Intervention::Partition(vec![vec![first]]),
         Intervention::Network(Link { loss: Ratio::ONE, ..session.scenario().link }),

@@ -10,7 +10,7 @@ use netsplit_teaching::lesson::{Draft, OwnNotes};
 fn played(scenario: Scenario, candidates: &[u16]) -> Box<dyn Session> {
     let mut session = open(scenario).unwrap();
     session.advance(netsplit_sim::Time::ZERO, u32::MAX);
-    make_move(&mut *session, Control::ByHand(true).intervention()).unwrap();
+    make_move(&mut *session, Intervention::Control(Control::ByHand(true))).unwrap();
     for node in candidates {
         make_move(&mut *session, Intervention::Fire(NodeId(*node).into(), Some("election".to_owned()))).unwrap();
     }

@@ -96,7 +96,7 @@ fn a_violation_that_does_not_need_the_bug_does_not_count() {
 fn a_move_within_the_start_does_not_count() {
     let (puzzle, mut session) = begin(file("figure-8"));
     session.seek(puzzle.start_events - 3);
-    make_move(&mut *session, Intervention::Crash(NodeId(0).into())).expect("a move");
+    make_move(&mut *session, Intervention::crash(NodeId(0).into())).expect("a move");
     assert_eq!(judge(&puzzle, &*session), PuzzleVerdict::StartChanged);
     assert_eq!(hint(&puzzle, &*session), Hint::StartAgain);
 }

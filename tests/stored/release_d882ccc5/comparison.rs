@@ -22,7 +22,7 @@ fn its_comparison_keeps_its_branches() {
         let [crash] = &branch.deeds[..] else { panic!("{branch:?}") };
         assert_eq!(branch.parent, Some(0));
         assert_eq!(crash.when.at, Time::ZERO + Span::secs(1));
-        assert_eq!(crash.what, Intervention::Crash(Target::Node(NodeId(node))));
+        assert_eq!(crash.what, Intervention::crash(Target::Node(NodeId(node))));
     }
 }
 

@@ -26,7 +26,7 @@ pub fn gossip() -> Crowd<Gossip> {
 pub fn membership() -> Crowd<Membership> {
     let config = membership::Config { founders: NODES, ..Default::default() };
     let timeline =
-        vec![at(2_000, Intervention::Crash(NodeId(500).into())), at(6_000, Intervention::Restart(NodeId(500).into()))];
+        vec![at(2_000, Intervention::crash(NodeId(500).into())), at(6_000, Intervention::Restart(NodeId(500).into()))];
     Crowd { config, timeline }
 }
 

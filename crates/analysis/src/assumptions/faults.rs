@@ -6,7 +6,7 @@ use crate::tolerance::early_timeouts::{early_timer, planned_faults};
 use netsplit_run::fault_budget::FaultKind;
 use netsplit_run::{Scenario, Tree};
 use netsplit_sim::trace::FaultRow;
-use netsplit_sim::{Decoded, InterventionKind, NodeId, Planned};
+use netsplit_sim::{Intervention, InterventionKind, NodeId, Planned};
 use std::collections::BTreeMap;
 
 impl Audit<'_> {
@@ -41,22 +41,24 @@ impl Audit<'_> {
         let what = planned.what.aimed(&fault.aim.nodes);
         let mut bounded = what.clone();
         left.bound_clock(&mut bounded);
-        match Decoded::of(&what) {
-            Decoded::Invoke(_, op) => {
+        match &what {
+            Intervention::Invoke(_, op) => {
                 let (_, interval) = tolerance.interval(op)?;
                 // The person's requests have replaced those of the plan.
                 let is_admitted = left.admit_request(&what, planned.when.at, &Scenario::new(&self.scenario.protocol));
                 return (!is_admitted).then_some(Assumption::RequestInterval(interval));
             }
-            Decoded::Damage(_) if !whole.allows(FaultKind::Lie) => return Some(Assumption::IntactMessages),
-            Decoded::Clock(..) if bounded != what => return Some(Assumption::BoundedClocks),
-            Decoded::Partition([]) => return None,
+            Intervention::Damage(_) if !whole.allows(FaultKind::Lie) => return Some(Assumption::IntactMessages),
+            Intervention::Clock(..) if bounded != what => return Some(Assumption::BoundedClocks),
+            Intervention::Partition(groups) if groups.is_empty() => return None,
             // A search would not risk it, but it does harm only if another message overtakes.
-            Decoded::Delay(..) if tolerance.fifo && tolerance.faults.is_none_or(|it| it.allows(FaultKind::Hold)) => {
+            Intervention::Delay(..)
+                if tolerance.fifo && tolerance.faults.is_none_or(|it| it.allows(FaultKind::Hold)) =>
+            {
                 return None;
             }
-            Decoded::Fire(..) if !tolerance.is_stated() => return None,
-            Decoded::Fire(..) if self.built_in.may_be_early(early_timer(self.session, fault, planned)?) => {
+            Intervention::Fire(..) if !tolerance.is_stated() => return None,
+            Intervention::Fire(..) if self.built_in.may_be_early(early_timer(self.session, fault, planned)?) => {
                 return None;
             }
             _ => {}
@@ -67,11 +69,13 @@ impl Audit<'_> {
         }
         let reliable = fault.aim.nodes.first().filter(|node| kind.strikes_node() && !tolerance.may_fail(**node));
         let limit = |kind| whole.most(kind).map(|most| Assumption::Faults(kind, most));
-        match (Decoded::of(&what), reliable) {
-            (Decoded::Fire(..), _) if !whole.allows(kind) => Some(Assumption::TimersOnTime),
+        match (&what, reliable) {
+            (Intervention::Fire(..), _) if !whole.allows(kind) => Some(Assumption::TimersOnTime),
             (_, Some(node)) => Some(Assumption::Reliable(*node)),
-            (Decoded::Network(link), _) if link.loss > self.scenario.link.loss => limit(FaultKind::Lose),
-            (Decoded::Network(link), _) if link.duplicate > self.scenario.link.duplicate => limit(FaultKind::Again),
+            (Intervention::Network(link), _) if link.loss > self.scenario.link.loss => limit(FaultKind::Lose),
+            (Intervention::Network(link), _) if link.duplicate > self.scenario.link.duplicate => {
+                limit(FaultKind::Again)
+            }
             _ if !left.allows(kind) => limit(kind),
             // If a link is too slow, its messages show that.
             _ if kind == FaultKind::Slow => None,

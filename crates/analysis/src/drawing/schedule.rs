@@ -35,7 +35,7 @@ struct Scheduler<'a> {
 }
 
 pub(super) fn schedule(drawing: &Drawing, fixed: Option<MessageKey>) -> Result<Scenario, DrawingError> {
-    let by_hand = Planned { when: Moment::default(), what: Control::ByHand(true).intervention() };
+    let by_hand = Planned { when: Moment::default(), what: Intervention::Control(Control::ByHand(true)) };
     let mut scenario = Scenario { timeline: vec![by_hand], expect: Vec::new(), ..drawing.scenario.clone() };
     scenario.link.latency = Latency::Constant(STEP);
     let mut scheduler = Scheduler {

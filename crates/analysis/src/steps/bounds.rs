@@ -11,7 +11,7 @@ use crate::tolerance::request_rate::count_too_close;
 use netsplit_protocols::About;
 use netsplit_run::fault_budget::{FaultBudget, FaultKind};
 use netsplit_run::{Capabilities, Scenario, Session};
-use netsplit_sim::{Decoded, Intervention, Timing};
+use netsplit_sim::{Intervention, Timing};
 
 type Open<'a> = &'a dyn Fn(&Scenario) -> Option<Box<dyn Session>>;
 
@@ -45,7 +45,7 @@ impl Bounds {
 /// Whether a timer is made to expire in the instant in which its node resumes.
 fn fires_at_resume(scenario: &Scenario) -> bool {
     scenario.timeline.iter().any(|fire| {
-        let Decoded::Fire(node, _) = Decoded::of(&fire.what) else { return false };
+        let Intervention::Fire(node, _) = &fire.what else { return false };
         scenario.timeline.iter().any(|it| it.when.at == fire.when.at && it.what == Intervention::Resume(node.clone()))
     })
 }

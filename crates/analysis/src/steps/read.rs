@@ -8,8 +8,7 @@ use netsplit_program::WAKE_TIMER;
 use netsplit_run::{Capabilities, Recorded, Scenario, Session, Tree, program};
 use netsplit_sim::trace::{EventRow, Fate, MessageRow, What};
 use netsplit_sim::{
-    Decoded, EventId, Intervention, Link, Moment, MsgId, MsgName, NodeId, Planned, Ratio, Shape, Span, Time, Trace,
-    in_order,
+    EventId, Intervention, Link, Moment, MsgId, MsgName, NodeId, Planned, Ratio, Shape, Span, Time, Trace, in_order,
 };
 use netsplit_text::SharedSort;
 use std::collections::{BTreeMap, BTreeSet};
@@ -276,25 +275,29 @@ impl<'a> Reader<'a> {
             Some(name) => Some(*self.sent.get(&name)?),
             None => None,
         };
-        match Decoded::of(&what) {
-            Decoded::Delay(..) => {
+        match &what {
+            Intervention::Delay(..) => {
                 self.delayed.insert(message?.id);
                 return None;
             }
-            Decoded::Deliver(_) if self.delayed.contains(&message?.id) => return None,
-            Decoded::Drop(_) if matches!(self.trace.message(message?.id)?.fate, Fate::Delivered(_)) => return None,
-            Decoded::Drop(_) => _ = self.dropped.insert(message?.id),
+            Intervention::Deliver(_) if self.delayed.contains(&message?.id) => return None,
+            Intervention::Drop(_) if matches!(self.trace.message(message?.id)?.fate, Fate::Delivered(_)) => {
+                return None;
+            }
+            Intervention::Drop(_) => _ = self.dropped.insert(message?.id),
             // At a node that resumes, it only puts an overdue timer behind the messages.
-            Decoded::Fire(_, name) if self.resumed.get(&row.node) != Some(&row.at) => {
-                if let Some(timeout) = self.fired(event, row, name) {
+            Intervention::Fire(_, name) if self.resumed.get(&row.node) != Some(&row.at) => {
+                if let Some(timeout) = self.fired(event, row, name.as_deref()) {
                     self.early.insert(timeout);
                     return None;
                 }
             }
-            Decoded::Resume(_) => _ = self.resumed.insert(row.node, row.at),
-            Decoded::Crash(..) | Decoded::Wipe(_) => _ = self.last_sent.remove(&row.node),
-            Decoded::Network(link) => what = Intervention::Network(reliable(link)),
-            Decoded::Relink(from, to, link) => what = Intervention::Relink(from.clone(), to.clone(), reliable(link)),
+            Intervention::Resume(_) => _ = self.resumed.insert(row.node, row.at),
+            Intervention::Crash(..) | Intervention::Wipe(_) => _ = self.last_sent.remove(&row.node),
+            Intervention::Network(link) => what = Intervention::Network(reliable(*link)),
+            Intervention::Relink(from, to, link) => {
+                what = Intervention::Relink(from.clone(), to.clone(), reliable(*link))
+            }
             _ => {}
         }
         Some(Action::Intervention(what, message))

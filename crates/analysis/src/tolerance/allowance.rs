@@ -10,7 +10,7 @@ use netsplit_run::program;
 use netsplit_run::tolerance::Tolerance;
 use netsplit_run::tree::Tree;
 use netsplit_run::{Capabilities, names};
-use netsplit_sim::{Decoded, Intervention, Link, Moment, NodeId, Planned, Span, Target, Time};
+use netsplit_sim::{Intervention, Link, Moment, NodeId, Planned, Span, Target, Time};
 use std::collections::BTreeMap;
 
 /// The faults that may still be added to one run.
@@ -147,10 +147,10 @@ impl Allowance {
             Target::Node(node) => Some(*node),
             Target::Role(_) => None,
         });
-        let tolerated = match Decoded::of(what) {
+        let tolerated = match what {
             _ if !self.is_networked(what) => false,
-            Decoded::Network(link) => return self.allows_link(&link),
-            Decoded::Relink(_, _, link) => self.of_links.allows_link(&link),
+            Intervention::Network(link) => return self.allows_link(link),
+            Intervention::Relink(_, _, link) => self.of_links.allows_link(link),
             _ if kind.strikes_node() && node.is_some_and(|node| !self.tolerance.may_fail(node)) => false,
             _ if matches!(kind, FaultKind::Crash | FaultKind::Wipe | FaultKind::Pause) => {
                 let others = down.iter().filter(|other| Some(**other) != node).count();

@@ -3,7 +3,7 @@
 
 use netsplit_run::{Recorded, Session, Tree};
 use netsplit_sim::trace::{FaultRow, What};
-use netsplit_sim::{Condition, Decoded, Planned, Span, Time, in_order};
+use netsplit_sim::{Condition, Intervention, Planned, Span, Time, in_order};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A timer is late if it is overdue by so much. Each move by hand takes a little time, too.
@@ -18,7 +18,7 @@ pub(crate) fn lateness(due: Time, at: Time) -> Option<Span> {
 pub fn early_timeouts(session: &mut dyn Session) -> usize {
     let all: Vec<_> = planned_faults(session).into_iter().map(|(fault, planned)| (fault.clone(), planned)).collect();
     let mut early = 0;
-    for (fault, planned) in all.iter().filter(|(_, planned)| matches!(Decoded::of(&planned.what), Decoded::Fire(..))) {
+    for (fault, planned) in all.iter().filter(|(_, planned)| matches!(planned.what, Intervention::Fire(..))) {
         // The cursor goes along, so that the run is replayed only once.
         session.seek(fault.event.0);
         early += usize::from(early_timer(session, fault, planned).is_some());
@@ -64,13 +64,13 @@ pub struct Untimely {
 
 /// The name of the timer that an intervention has made expire before its time, if it has.
 pub(crate) fn early_timer(session: &dyn Session, fault: &FaultRow, planned: &Planned<Tree>) -> Option<&'static str> {
-    let (Decoded::Fire(_, wanted), Recorded::Run(run)) = (Decoded::of(&planned.what), session.recorded()) else {
+    let (Intervention::Fire(_, wanted), Recorded::Run(run)) = (&planned.what, session.recorded()) else {
         return None;
     };
     let node = *fault.aim.nodes.first()?;
     let is_at_cursor = session.cursor().events == fault.event.0;
     let mut timers = if is_at_cursor { run.world().timers(node) } else { run.world_after(fault.event.0).timers(node) };
-    timers.retain(|(name, ..)| wanted.is_none_or(|wanted| wanted == *name));
+    timers.retain(|(name, ..)| wanted.as_deref().is_none_or(|wanted| wanted == *name));
     let (name, _, due) = timers.into_iter().min_by_key(|(.., due)| *due)?;
     (due > planned.when.at).then_some(name)
 }

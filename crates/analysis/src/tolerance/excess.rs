@@ -3,7 +3,7 @@
 use netsplit_run::model::Scenario;
 use netsplit_run::open::open_to_judge;
 use netsplit_sim::trace::What;
-use netsplit_sim::{Decoded, Link, MsgName, Trace};
+use netsplit_sim::{Intervention, Link, MsgName, Trace};
 use netsplit_text::{Bilingual, Localise, told};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -66,8 +66,8 @@ impl Localise for NetworkExcess {
 
 /// All that the links of a scenario are ever set to.
 pub fn links(scenario: &Scenario) -> Vec<Link> {
-    let planned = scenario.timeline.iter().filter_map(|planned| match Decoded::of(&planned.what) {
-        Decoded::Network(link) | Decoded::Relink(_, _, link) => Some(link),
+    let planned = scenario.timeline.iter().filter_map(|planned| match planned.what {
+        Intervention::Network(link) | Intervention::Relink(_, _, link) => Some(link),
         _ => None,
     });
     [scenario.link].into_iter().chain(scenario.special.iter().map(|(.., link)| *link)).chain(planned).collect()

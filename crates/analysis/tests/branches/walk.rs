@@ -70,7 +70,7 @@ pub fn walk(protocol: &str, seed: u64, steps: u32) {
 fn interfere(session: &mut dyn Session, branches: &mut Branches, dice: &mut Dice) -> bool {
     let node = NodeId(dice.below(session.names().len() as u32) as u16);
     let what: Intervention<Tree> = match dice.below(3) {
-        0 => Intervention::Crash(node.into()),
+        0 => Intervention::crash(node.into()),
         1 => Intervention::Restart(node.into()),
         _ => Intervention::Heal,
     };

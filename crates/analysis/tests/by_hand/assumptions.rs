@@ -71,13 +71,13 @@ fn read_move(run: &dyn Session, words: &[&str]) -> Intervention<Tree> {
     let node = || NodeId(run.names().iter().position(|name| name == words[1]).unwrap() as u16).into();
     let message = || waiting(run)[words[1].parse::<usize>().unwrap()].name;
     match words[0] {
-        "hand" => Control::ByHand(true).intervention(),
-        "auto" => Control::ByHand(false).intervention(),
+        "hand" => Intervention::Control(Control::ByHand(true)),
+        "auto" => Intervention::Control(Control::ByHand(false)),
         "deliver" => Intervention::Deliver(message()),
         "drop" => Intervention::Drop(message()),
         "duplicate" => Intervention::Duplicate(message()),
         "fire" => Intervention::Fire(node(), Some(words[2].to_owned())),
-        "crash" => Intervention::Crash(node()),
+        "crash" => Intervention::crash(node()),
         "restart" => Intervention::Restart(node()),
         "skew" => Intervention::Clock(node(), 0, words[2].parse().unwrap()),
         "ask" => {

@@ -68,7 +68,7 @@ impl Player {
 
     pub fn play(&mut self) {
         if !is_by_hand(&*self.session) && self.draw.one_in(2) {
-            self.make(Control::ByHand(true).intervention());
+            self.make(Intervention::Control(Control::ByHand(true)));
         }
         let node = self.node();
         let messages: Vec<_> = waiting(&*self.session).iter().map(|mail| mail.name).collect();
@@ -80,7 +80,7 @@ impl Player {
             (Move::Round, _) => messages.into_iter().take(20).for_each(|name| self.make(Intervention::Deliver(name))),
             (Move::Timeout, _) | (Move::Deliver | Move::Drop | Move::Duplicate, None) => self.time_out(),
             (Move::Request, _) => self.request(node),
-            (Move::Crash, _) => self.make(Intervention::Crash(node.into())),
+            (Move::Crash, _) => self.make(Intervention::crash(node.into())),
             (Move::Pause, _) => self.make(Intervention::Pause(node.into())),
             (Move::Partition, _) => self.make(Intervention::Partition(vec![vec![node.into()]])),
             (Move::Repair, _) => self.repair(),
@@ -142,7 +142,7 @@ impl Player {
     }
 
     fn let_run(&mut self, span: Span) {
-        self.make(Control::ByHand(false).intervention());
+        self.make(Intervention::Control(Control::ByHand(false)));
         let until = self.session.cursor().time + span;
         while self.session.advance(until, MOST_EVENTS) == Progress::Violated {}
     }

@@ -24,7 +24,7 @@ fn typed(protocol: &str, cells: &[Cell]) -> Result<Scenario, String> {
 fn by_hand(protocol: &str, cells: &[Cell]) -> Box<dyn Session> {
     let mut run = open(typed(protocol, cells).unwrap()).unwrap();
     get_ready(&mut *run);
-    make_move(&mut *run, Control::ByHand(true).intervention()).unwrap();
+    make_move(&mut *run, Intervention::Control(Control::ByHand(true))).unwrap();
     run
 }
 

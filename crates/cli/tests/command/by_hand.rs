@@ -24,7 +24,7 @@ invariant one_holder { if nodes[0].holds == true and nodes[1].holds == true { fa
 
 fn by_hand(scenario: Scenario, moves: &[Intervention<Tree>]) -> Box<dyn Session> {
     let mut session = open(scenario).unwrap();
-    for what in [Control::ByHand(true).intervention()].iter().chain(moves) {
+    for what in [Intervention::Control(Control::ByHand(true))].iter().chain(moves) {
         make_move(&mut *session, what.clone()).unwrap();
     }
     session

@@ -121,7 +121,7 @@ mod tests {
         let pair = |(one, mut other): (Box<dyn Session>, Box<dyn Session>)| {
             let until = one.recorded_until();
             other.seek_time(Time(until.0 / 2));
-            other.intervene(Intervention::Crash(NodeId(0).into())).expect("there is such a node");
+            other.intervene(Intervention::crash(NodeId(0).into())).expect("there is such a node");
             while other.recorded_until() < until {
                 other.advance(until, 100_000);
             }

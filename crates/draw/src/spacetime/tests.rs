@@ -72,7 +72,7 @@ fn lanes_show_when_a_node_was_down_and_what_was_seen_of_its_standing() {
     for mut session in runs("", 500) {
         let mut view = view(&*session);
         let node = NodeId(1);
-        session.intervene(Intervention::Crash(Target::Node(node))).expect("there is such a node");
+        session.intervene(Intervention::crash(Target::Node(node))).expect("there is such a node");
         let crashed = session.cursor().time;
         session.advance(Time(800_000_000), 10_000);
         session.intervene(Intervention::Restart(Target::Node(node))).expect("there is such a node");
@@ -284,7 +284,7 @@ fn however_a_run_was_come_to_the_same_is_seen() {
                 frame(&mut view, &*session);
             }
             session.seek(session.trace().len() / 3);
-            session.intervene(Intervention::Crash(Target::Node(NodeId(0)))).expect("there is such a node");
+            session.intervene(Intervention::crash(Target::Node(NodeId(0)))).expect("there is such a node");
             frame(&mut view, &*session);
             session.advance(Time(500_000_000), 10_000);
             frame(&mut view, &*session);

@@ -239,7 +239,7 @@ impl<E: Entry> Lab<E> {
     }
     /// Crashes a node.
     pub fn crash(&mut self, node: impl Who) -> &mut Lab<E> {
-        self.apply(Intervention::Crash(node.id().into()))
+        self.apply(Intervention::crash(node.id().into()))
     }
     /// Restarts a crashed node.
     pub fn restart(&mut self, node: impl Who) -> &mut Lab<E> {
@@ -404,7 +404,7 @@ impl<E: Entry> Lab<E> {
                 Some((at, op)) => Intervention::Invoke(at.into(), op),
                 None => return self,
             },
-            5 | 6 => Intervention::Crash(victim),
+            5 | 6 => Intervention::crash(victim),
             7 | 8 => Intervention::Restart(Target::Role("down".to_owned())),
             9 => {
                 let side = self.world().ids().filter(|_| dice.below(2) == 0).map(Target::Node).collect();

@@ -9,9 +9,7 @@ use netsplit_maelstrom::Op;
 use netsplit_program::loss_in;
 use netsplit_sim::network::LOCAL_LATENCY;
 use netsplit_sim::trace::FaultRow;
-use netsplit_sim::{
-    Bilingual, CrashMode, Decoded, Dice, Intervention, Moment, NodeId, Seed, Span, Target, Time, in_order,
-};
+use netsplit_sim::{Bilingual, CrashMode, Dice, Intervention, Moment, NodeId, Seed, Span, Target, Time, in_order};
 
 /// The setting that asks for power cuts.
 pub(super) const POWER_CUTS: &str = "power-cuts";
@@ -82,7 +80,7 @@ pub fn with_crash_modes(mut scenario: Scenario, kills: Kills) -> Scenario {
                 mode.emptied = Some(1 + file_dice.below(3) as u16);
             }
         }
-        crash.what = mode.at(target);
+        crash.what = Intervention::Crash(target, mode);
     }
     scenario.timeline = in_order(timeline);
     scenario
@@ -90,8 +88,8 @@ pub fn with_crash_modes(mut scenario: Scenario, kills: Kills) -> Scenario {
 
 /// The target of a crash that has no mode yet.
 fn ordinary_crash(what: &Intervention<Tree>) -> Option<&Target> {
-    match Decoded::of(what) {
-        Decoded::Crash(target, mode) if mode == CrashMode::default() => Some(target),
+    match what {
+        Intervention::Crash(target, mode) if mode.is_ordinary() => Some(target),
         _ => None,
     }
 }

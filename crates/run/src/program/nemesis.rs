@@ -95,7 +95,7 @@ pub(super) fn plan(kinds: &[Nemesis], test: &Test, interval: u64, seed: u64) -> 
                     let room = (MOST_PLANNED / 2).saturating_sub(timeline.len());
                     (partition(nodes, room, &mut dice), vec![Intervention::Heal])
                 }
-                Nemesis::Kill => strike(nodes, [Intervention::Crash, Intervention::Restart], &mut dice),
+                Nemesis::Kill => strike(nodes, [Intervention::crash, Intervention::Restart], &mut dice),
                 Nemesis::Pause => strike(nodes, [Intervention::Pause, Intervention::Resume], &mut dice),
             };
             for (at, all) in [(begins, faults), (ends, repairs)] {

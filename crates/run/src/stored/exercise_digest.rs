@@ -9,6 +9,7 @@ use crate::tree::Tree;
 use netsplit_histories::verdict::Level;
 use netsplit_script::token::{Kind, tokens};
 use netsplit_sim::digest::digest;
+use netsplit_sim::stored::{link_of_control, timer_of_crash};
 use netsplit_sim::{Intervention, Latency, Link, Manner, MsgName, Planned, Target, Timing, Topology};
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -100,7 +101,8 @@ fn planned(planned: &Planned<Tree>) -> String {
 
 fn intervention(what: &Intervention<Tree>) -> String {
     let (name, content) = match what {
-        Intervention::Crash(node) => ("Crash", target(node)),
+        Intervention::Crash(node, mode) if mode.is_ordinary() => ("Crash", target(node)),
+        Intervention::Crash(node, mode) => ("Fire", list([target(node), json(&timer_of_crash(*mode))])),
         Intervention::Restart(node) => ("Restart", target(node)),
         Intervention::Pause(node) => ("Pause", target(node)),
         Intervention::Resume(node) => ("Resume", target(node)),
@@ -114,6 +116,7 @@ fn intervention(what: &Intervention<Tree>) -> String {
         Intervention::Heal => return json("Heal"),
         Intervention::Relink(from, to, it) => ("Relink", list([target(from), target(to), link(it)])),
         Intervention::Network(it) => ("Network", link(it)),
+        Intervention::Control(control) => ("Network", link(&link_of_control(*control))),
         Intervention::Drop(name) => ("Drop", message(name)),
         Intervention::Duplicate(name) => ("Duplicate", message(name)),
         Intervention::Deliver(name) => ("Deliver", message(name)),

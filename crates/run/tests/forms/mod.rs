@@ -182,7 +182,7 @@ fn groups() -> impl Strategy<Value = Vec<Vec<Target>>> {
 fn intervention() -> impl Strategy<Value = Intervention<Tree>> {
     let offset = -3_600_000_000_000..=3_600_000_000_000i64;
     let at_node = prop_oneof![
-        target().prop_map(Intervention::Crash),
+        target().prop_map(Intervention::crash),
         target().prop_map(Intervention::Restart),
         target().prop_map(Intervention::Wipe),
         target().prop_map(Intervention::Pause),

@@ -5,7 +5,7 @@ use netsplit_analysis::tolerance::{NetworkExcess, Untimely, early_timeouts, unti
 use netsplit_run::fault_budget::FaultKind;
 use netsplit_run::faults::plural_of;
 use netsplit_run::{Capabilities, Scenario, open, open_to_judge};
-use netsplit_sim::{Control, Decoded, Ratio};
+use netsplit_sim::{Control, Intervention, Ratio};
 use serde::{Deserialize, Serialize};
 use std::fmt::{self, Display, Formatter};
 
@@ -59,11 +59,10 @@ pub(super) fn faults_of(found: &Scenario, base: &Scenario) -> Vec<(&'static str,
 /// Whether a run has faults of a kind. A network or a disk counts as slow if it differs from that of `base`.
 fn has(run: &Scenario, kind: FaultKind, base: &Scenario) -> bool {
     let is_planned = run.timeline.iter().any(|planned| FaultKind::of(&planned.what) == Some(kind));
-    let mut links =
-        std::iter::once(run.link).chain(run.timeline.iter().filter_map(|planned| match Decoded::of(&planned.what) {
-            Decoded::Network(link) | Decoded::Relink(_, _, link) => Some(link),
-            _ => None,
-        }));
+    let mut links = std::iter::once(run.link).chain(run.timeline.iter().filter_map(|planned| match planned.what {
+        Intervention::Network(link) | Intervention::Relink(_, _, link) => Some(link),
+        _ => None,
+    }));
     let is_by_hand = is_by_hand(run);
     match kind {
         // By hand, whatever is not picked is late, and a picked timer is no intervention of the trace.

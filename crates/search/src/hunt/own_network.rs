@@ -4,7 +4,7 @@
 use netsplit_analysis::tolerance::links;
 use netsplit_run::Scenario;
 use netsplit_run::fault_budget::FaultKind;
-use netsplit_sim::{Decoded, Intervention, Latency, Link, Ratio, Span};
+use netsplit_sim::{Intervention, Latency, Link, Ratio, Span};
 use serde::{Deserialize, Serialize};
 
 /// Something that links do by themselves.
@@ -71,9 +71,9 @@ fn with_links(mut scenario: Scenario, change: &dyn Fn(Link) -> Link) -> Scenario
         *link = change(*link);
     }
     for planned in &mut scenario.timeline {
-        planned.what = match Decoded::of(&planned.what) {
-            Decoded::Network(link) => Intervention::Network(change(link)),
-            Decoded::Relink(from, to, link) => Intervention::Relink(from.clone(), to.clone(), change(link)),
+        planned.what = match &planned.what {
+            Intervention::Network(link) => Intervention::Network(change(*link)),
+            Intervention::Relink(from, to, link) => Intervention::Relink(from.clone(), to.clone(), change(*link)),
             _ => continue,
         };
     }

@@ -15,7 +15,7 @@ use crate::sweep::storm::generate;
 use netsplit_run::program::maelstrom::{Op, Workload};
 use netsplit_run::program::{self, Additions, Nemesis, Options, with_requests, with_time_limit};
 use netsplit_run::{Scenario, Tree, Unplayable};
-use netsplit_sim::{CrashMode, Intervention, Span, Time, in_order};
+use netsplit_sim::{Intervention, Span, Time, in_order};
 
 /// The setting with the times after which a test reads again.
 const REPAIRS: &str = "repairs";
@@ -251,12 +251,10 @@ fn with_other_faults(scenario: &Scenario) -> Option<Scenario> {
     let limit = Time::ZERO + Span::micros(options.test.time_limit);
     let (mut begun, mut lengths) = ([None; Nemesis::ALL.len()], Vec::new());
     for planned in in_order(scenario.timeline.clone()) {
-        let crash = CrashMode::of(&planned.what);
-        options.power_cuts |= crash.is_some_and(|it| it.power_cut.is_some());
+        options.power_cuts |= matches!(planned.what, Intervention::Crash(_, mode) if mode.power_cut.is_some());
         let nemesis = match planned.what {
             Intervention::Partition(_) | Intervention::Cut(..) | Intervention::Heal => Nemesis::Partition,
-            _ if crash.is_some() => Nemesis::Kill,
-            Intervention::Restart(_) => Nemesis::Kill,
+            Intervention::Crash(..) | Intervention::Restart(_) => Nemesis::Kill,
             Intervention::Pause(_) | Intervention::Resume(_) => Nemesis::Pause,
             _ => return None,
         };

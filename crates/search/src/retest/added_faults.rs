@@ -130,7 +130,7 @@ impl AddedFaults {
         let delay = |name| Intervention::Delay(name, Span::ZERO);
         let is_late = self.sites.steps.list[site.place].fault() == Some(FaultKind::Hold);
         match (fault.change, site.message) {
-            (Change::Restart, _) => vec![Intervention::Crash(site.node.into())],
+            (Change::Restart, _) => vec![Intervention::crash(site.node.into())],
             (Change::Expire(name), _) => vec![Intervention::Fire(site.node.into(), Some(name.to_owned()))],
             (Change::Lose, Some(name)) => vec![Intervention::Drop(name)],
             (Change::DuplicateAfter(place), Some(name)) if place == site.place => vec![Intervention::Duplicate(name)],
@@ -144,7 +144,7 @@ impl AddedFaults {
 /// Lets a run by hand go on by itself after its last step, for as long again. No step delivers the messages that a fault causes.
 fn hand_back(steps: &mut Steps) {
     let end = steps.end();
-    let switch = at_once(&steps.list[end], Action::Intervention(Control::ByHand(false).intervention(), None));
+    let switch = at_once(&steps.list[end], Action::Intervention(Intervention::Control(Control::ByHand(false)), None));
     steps.list[end].gap = steps.list[..end].iter().fold(Span::ZERO, |sum, step| sum + step.gap);
     steps.list.insert(end, switch);
 }
@@ -164,7 +164,7 @@ impl Draft {
         match change {
             Change::Restart => {
                 self.intervene_after(index, Intervention::Restart(site.node.into()));
-                self.intervene_after(index, Intervention::Crash(site.node.into()));
+                self.intervene_after(index, Intervention::crash(site.node.into()));
             }
             Change::Expire(name) => {
                 self.intervene_after(index, Intervention::Fire(site.node.into(), Some(name.to_owned())));

@@ -13,7 +13,7 @@ use netsplit_run::fault_budget::FaultKind;
 use netsplit_run::{Capabilities, Recorded, Scenario, Session, names};
 use netsplit_sim::digest::digest;
 use netsplit_sim::trace::What;
-use netsplit_sim::{Control, Decoded, EventId, InterventionKind, NodeId, Span, Timing, Trace};
+use netsplit_sim::{Control, EventId, Intervention, InterventionKind, NodeId, Span, Timing, Trace};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A run with no more events stays on the clock. Its few faults say more than "any message may be late".
@@ -89,7 +89,7 @@ fn as_moves(steps: &Steps, trace: &Trace) -> Steps {
         };
         stays.then(|| step.clone())
     });
-    let switch = Action::Intervention(Control::ByHand(true).intervention(), None);
+    let switch = Action::Intervention(Intervention::Control(Control::ByHand(true)), None);
     moves.list.insert(0, Step { action: switch, gap: Span::ZERO, event: EventId(0), sent: [].into() });
     moves
 }
@@ -276,7 +276,7 @@ fn gather_exchanges(shrinker: &mut Shrinker) {
 fn return_to_clock(shrinker: &mut Shrinker) {
     let mut timed = shrinker.scenario.clone();
     timed.timeline.retain(|planned| {
-        let is_pick = matches!(Decoded::of(&planned.what), Decoded::Deliver(_) | Decoded::Fire(..));
+        let is_pick = matches!(planned.what, Intervention::Deliver(_) | Intervention::Fire(..));
         !is_pick && Control::of(&planned.what) != Some(Control::ByHand(true))
     });
     timed.timeline.iter_mut().for_each(|planned| planned.when.after = 0);

@@ -28,7 +28,7 @@ pub fn scenario(
     let pace = Span(SOON.0 / (way.len() as u64 + 1)).min(Span::millis(1));
     let mut names = Names::default();
     names.send(steps, first);
-    let mut timeline = vec![Planned { when: Moment::default(), what: Control::ByHand(true).intervention() }];
+    let mut timeline = vec![Planned { when: Moment::default(), what: Intervention::Control(Control::ByHand(true)) }];
     let mut now = Time::ZERO;
     for event in way {
         now += pace;
@@ -97,7 +97,7 @@ fn deeds(event: &Event, names: &mut Names, asks: &[Planned<Tree>]) -> Vec<Interv
         }
         Act::Fire(_) => vec![Intervention::Fire(at.into(), event.timer.map(str::to_owned))],
         Act::Ask { request, .. } => asks.get(request as usize).map(|asked| asked.what.clone()).into_iter().collect(),
-        Act::Restart => vec![Intervention::Crash(at.into()), Intervention::Restart(at.into())],
+        Act::Restart => vec![Intervention::crash(at.into()), Intervention::Restart(at.into())],
         // Nothing is cut, so this changes nothing.
         Act::Stutter => vec![Intervention::Heal],
         Act::Boot => Vec::new(),

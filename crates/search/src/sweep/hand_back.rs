@@ -1,7 +1,7 @@
 //! Lets a search go on from a run that a person has left by hand. In that run, nothing more would happen.
 
 use netsplit_run::{Scenario, Tree};
-use netsplit_sim::{Control, Moment, Planned, Span, in_order};
+use netsplit_sim::{Control, Intervention, Moment, Planned, Span, in_order};
 
 /// The switch that lets a scenario go on by itself after its last move, if it ends by hand.
 pub fn hand_back(scenario: &Scenario) -> Option<Planned<Tree>> {
@@ -10,5 +10,5 @@ pub fn hand_back(scenario: &Scenario) -> Option<Planned<Tree>> {
         return None;
     }
     let when = Moment { at: plan.last()?.when.at + Span::millis(1), after: 0 };
-    Some(Planned { when, what: Control::ByHand(false).intervention() })
+    Some(Planned { when, what: Intervention::Control(Control::ByHand(false)) })
 }

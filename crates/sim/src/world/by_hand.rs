@@ -9,7 +9,6 @@
 
 use super::aim::Nodes;
 use super::{Condition, Due, Mail, World};
-use crate::decoded::Decoded;
 use crate::ids::{EventId, MsgName, NodeId};
 use crate::intervention::Intervention;
 use crate::network::Network;
@@ -108,12 +107,12 @@ impl<P: Protocol> World<P> {
 
     /// The timer that an intervention lets expire, as its node and its place in the node's list.
     pub(super) fn picked_timer(&self, what: &Intervention<P::Op>) -> Option<(NodeId, usize)> {
-        let Decoded::Fire(target, name) = Decoded::of(what) else { return None };
+        let Intervention::Fire(target, name) = what else { return None };
         let node = *<dyn Nodes>::aim(self, vec![target], None).nodes.first()?;
         if self.condition(node) != Condition::Up {
             return None;
         }
-        Some((node, self.first_timer(node, name)?))
+        Some((node, self.first_timer(node, name.as_deref())?))
     }
 }
 

@@ -5,7 +5,6 @@ use super::by_hand::label;
 use super::{Condition, Due, Mail, World};
 use crate::control::Control;
 use crate::crash::CrashMode;
-use crate::decoded::Decoded;
 use crate::digest::digest;
 use crate::face::Face;
 use crate::ids::{EventId, MsgId, MsgName, NodeId};
@@ -13,7 +12,6 @@ use crate::intervention::Intervention;
 use crate::network::Network;
 use crate::process::{Input, Protocol};
 use crate::recorder::{Ending, Kind, Recorder, Sent};
-use crate::stored;
 use crate::time::{Span, Time};
 use std::sync::Arc;
 
@@ -43,7 +41,7 @@ impl<P: Protocol> World<P> {
         self.of_instant += 1;
         record.event(event, self.now, first, EventId::NONE, Kind::Fault(what, &aim));
         self.alter(what, &aim, record);
-        self.seal(event, first, stored::digest(what));
+        self.seal(event, first, digest(what));
         event
     }
 
@@ -63,47 +61,46 @@ impl<P: Protocol> World<P> {
     fn alter(&mut self, what: &Intervention<P::Op>, aim: &Aim, record: &mut impl Recorder<P>) {
         let node = aim.nodes.first().copied();
         let pair = (aim.nodes.len() == 2).then(|| (aim.nodes[0], aim.nodes[1]));
-        match Decoded::of(what) {
-            // A stored kill without a mode leaves another hash than an ordinary crash.
-            Decoded::Crash(..) if matches!(what, Intervention::Crash(_)) => {
+        match *what {
+            Intervention::Crash(_, mode) if mode.is_ordinary() => {
                 node.into_iter().for_each(|node| self.crash(node, record))
             }
-            Decoded::Crash(_, mode) => node.into_iter().for_each(|node| self.crash_in_mode(node, mode, record)),
-            Decoded::Wipe(_) => node.into_iter().for_each(|node| self.wipe(node, record)),
-            Decoded::Pause(_) => node.into_iter().for_each(|node| self.pause(node)),
-            Decoded::Resume(_) => node.into_iter().for_each(|node| self.resume(node)),
-            Decoded::Fire(_, name) => node.into_iter().for_each(|node| self.fire(node, name)),
-            Decoded::Clock(_, offset, drift) => {
+            Intervention::Crash(_, mode) => node.into_iter().for_each(|node| self.crash_in_mode(node, mode, record)),
+            Intervention::Wipe(_) => node.into_iter().for_each(|node| self.wipe(node, record)),
+            Intervention::Pause(_) => node.into_iter().for_each(|node| self.pause(node)),
+            Intervention::Resume(_) => node.into_iter().for_each(|node| self.resume(node)),
+            Intervention::Fire(_, ref name) => node.into_iter().for_each(|node| self.fire(node, name.as_deref())),
+            Intervention::Clock(_, offset, drift) => {
                 let now = self.now;
                 node.into_iter().for_each(|node| self.slots[node.index()].clock.adjust(now, offset, drift));
             }
-            Decoded::Disk(_, latency, lying) => {
+            Intervention::Disk(_, latency, lying) => {
                 node.into_iter().for_each(|node| self.slots[node.index()].disk.set_manner(latency, lying));
             }
-            Decoded::Cut(..) => pair.into_iter().for_each(|pair| self.network_mut().set_cut(pair, true)),
-            Decoded::Mend(..) => pair.into_iter().for_each(|pair| self.network_mut().set_cut(pair, false)),
-            Decoded::Partition(groups) => {
+            Intervention::Cut(..) => pair.into_iter().for_each(|pair| self.network_mut().set_cut(pair, true)),
+            Intervention::Mend(..) => pair.into_iter().for_each(|pair| self.network_mut().set_cut(pair, false)),
+            Intervention::Partition(ref groups) => {
                 let sides = <dyn Nodes>::sides(self, groups);
                 self.network_mut().sides = sides;
             }
-            Decoded::Heal => self.network_mut().heal(),
-            Decoded::Relink(_, _, link) => pair.into_iter().for_each(|pair| self.network_mut().relink(pair, link)),
-            Decoded::Network(link) => self.network_mut().link = link,
-            Decoded::Control(Control::ByHand(by_hand)) => self.set_by_hand(by_hand, record),
-            Decoded::Control(Control::Cancel(_)) => {} // a world has no plan
-            Decoded::Drop(name) => self.drop_message(name, record),
-            Decoded::Duplicate(name) => self.duplicate(name, record),
+            Intervention::Heal => self.network_mut().heal(),
+            Intervention::Relink(_, _, link) => pair.into_iter().for_each(|pair| self.network_mut().relink(pair, link)),
+            Intervention::Network(link) => self.network_mut().link = link,
+            Intervention::Control(Control::ByHand(by_hand)) => self.set_by_hand(by_hand, record),
+            Intervention::Control(Control::Cancel(_)) => {} // a world has no plan
+            Intervention::Drop(name) => self.drop_message(name, record),
+            Intervention::Duplicate(name) => self.duplicate(name, record),
             // It cannot reach a handler, or it would have been picked.
-            Decoded::Deliver(name) if self.by_hand => {
+            Intervention::Deliver(name) if self.by_hand => {
                 for (_, mail) in self.take_mail(name) {
                     self.arrive(mail, record);
                 }
             }
-            Decoded::Deliver(name) => self.reschedule(name, None, record),
-            Decoded::Delay(name, by) => self.reschedule(name, Some(by), record),
-            Decoded::Damage(name) => self.damage(name),
-            Decoded::Turn(_, manner) => node.into_iter().for_each(|node| self.turn(node, manner)),
-            Decoded::Restart(_) | Decoded::Invoke(..) => {} // no such node, or it is up already
+            Intervention::Deliver(name) => self.reschedule(name, None, record),
+            Intervention::Delay(name, by) => self.reschedule(name, Some(by), record),
+            Intervention::Damage(name) => self.damage(name),
+            Intervention::Turn(_, manner) => node.into_iter().for_each(|node| self.turn(node, manner)),
+            Intervention::Restart(_) | Intervention::Invoke(..) => {} // no such node, or it is up already
         }
     }
 

@@ -48,7 +48,7 @@ impl Act {
         match self {
             _ if nodes.is_empty() => Vec::new(),
             Act::CutOff => vec![Intervention::Partition(vec![nodes])],
-            Act::Crash => nodes.into_iter().map(Intervention::Crash).collect(),
+            Act::Crash => nodes.into_iter().map(Intervention::crash).collect(),
             Act::Restart => nodes.into_iter().map(Intervention::Restart).collect(),
             Act::Turn(manner) => nodes.into_iter().map(|node| Intervention::Turn(node, manner)).collect(),
         }

@@ -133,7 +133,7 @@ const TIMING: Page = Page {
         deed(words("Make the network slow", "让网络变慢"), drag),
         deed(words("Make the network fast again", "恢复网络速度"), || Intervention::Network(Link::default())),
         deed(words("Crash the leader", "让领导者崩溃"), || {
-            Intervention::Crash(Target::Role("leader".to_owned()))
+            Intervention::crash(Target::Role("leader".to_owned()))
         }),
         deed(words("Restart it", "重启它"), || Intervention::Restart(Target::Role("down".to_owned()))),
     ],

@@ -13,7 +13,7 @@ use crate::app::state::shell::ui::Place;
 use crate::locale::ErrorMessage;
 use netsplit_run::Unplayable;
 use netsplit_run::by_hand::make_move;
-use netsplit_sim::{Control, Span};
+use netsplit_sim::{Control, Intervention, Span};
 use netsplit_teaching::address::Address;
 use netsplit_teaching::practice::{Kind, Scene, Size, Spot};
 use netsplit_text::{Localise, Words, told, words};
@@ -196,7 +196,7 @@ pub(crate) fn play_on(app: &App) {
     drop(state);
     // Not as an action, which would put a further entry between the run and its problem.
     if !own.is_by_hand() {
-        let _stays_as_it_is_if_refused = make_move(own.session_mut(), Control::ByHand(true).intervention());
+        let _stays_as_it_is_if_refused = make_move(own.session_mut(), Intervention::Control(Control::ByHand(true)));
     }
     run::put(app, own, false);
     left.keep(app.run_storage());

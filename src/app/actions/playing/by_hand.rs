@@ -30,7 +30,7 @@ pub(crate) fn switch(app: &App) {
     if !was_by_hand && browser::is_small() {
         app.change_ui(Ui::show_figure_only);
     }
-    intervene(app, Control::ByHand(!was_by_hand).intervention());
+    intervene(app, Intervention::Control(Control::ByHand(!was_by_hand)));
     app.change(|state| state.run.set_playing(was_by_hand && !browser::wants_calm()));
 }
 

@@ -39,7 +39,7 @@ pub(crate) fn restart_with(app: &App, change: impl FnOnce(&mut Scenario)) {
         Ok(mut run) => {
             // A scenario begins again with its plan. A sandbox has none.
             let stays_by_hand = app.state().run.is_by_hand() && is_unplayed_sandbox(run.session().scenario());
-            let is_by_hand = stays_by_hand && run.intervene(Control::ByHand(true).intervention(), true).is_ok();
+            let is_by_hand = stays_by_hand && run.intervene(Intervention::Control(Control::ByHand(true)), true).is_ok();
             edit::begin_anew(app, run, !is_by_hand, None);
         }
         Err(reason) => app.show_error(Place::Intervention, reason),

@@ -182,7 +182,7 @@ fn crash_leader(app: &App) {
         Command::End.run(app);
     }
     let Some(leader) = app.state().run.leader() else { return };
-    interventions::intervene(app, Intervention::Crash(leader.into()));
+    interventions::intervene(app, Intervention::crash(leader.into()));
     app.change(|state| state.run.set_playing(!browser::wants_calm()));
 }
 

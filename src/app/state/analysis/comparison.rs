@@ -237,7 +237,7 @@ mod tests {
         let mut run = CurrentRun::around(file::open("protocol = \"raft\"\nseed = 3\n").expect("it is a scenario"));
         run.reach(Time(1_500_000_000), 100_000);
         run.go_to_time(Time(600_000_000));
-        run.intervene(Intervention::Crash(NodeId(0).into()), false).expect("it is up");
+        run.intervene(Intervention::crash(NodeId(0).into()), false).expect("it is up");
         let compared = ComparisonState::open(&mut run, 0).expect("there is such a branch");
         (run, compared)
     }
@@ -292,7 +292,7 @@ mod tests {
         let (mut run, mut compared) = pair();
         let before = compared.comparison().differing(Side::Here).len();
         run.go_to_time(Time(300_000_000));
-        run.intervene(Intervention::Crash(NodeId(1).into()), false).expect("it is up");
+        run.intervene(Intervention::crash(NodeId(1).into()), false).expect("it is up");
         run.reach(Time(1_500_000_000), 100_000);
         assert_eq!(compared.sync(&mut run), Synced::Moved);
         assert_eq!(compared.comparison().parting().map(|it| it.at), Some(Time(300_000_000)));

@@ -12,7 +12,7 @@ use netsplit_run::edit::Change;
 use netsplit_run::faults::Fault;
 use netsplit_run::{Problem, Selection, Tree, faults, form};
 use netsplit_sim::time::NotASpan;
-use netsplit_sim::{Condition, Decoded, Intervention, Manner, MsgName, NodeId, Prominence, Ratio, Span, Target};
+use netsplit_sim::{Condition, Intervention, Manner, MsgName, NodeId, Prominence, Ratio, Span, Target};
 use netsplit_teaching::{best_scenarios, lesson};
 use netsplit_text::Bilingual;
 use netsplit_text::told;
@@ -167,10 +167,10 @@ fn of_node(actions: &mut ContextActions, node: NodeId) {
         Condition::Down => actions.offer(Intervention::Restart(target())),
         Condition::Paused => {
             actions.offer(Intervention::Resume(target()));
-            actions.offer(Intervention::Crash(target()));
+            actions.offer(Intervention::crash(target()));
         }
         Condition::Up => {
-            actions.offer(Intervention::Crash(target()));
+            actions.offer(Intervention::crash(target()));
             actions.offer(Intervention::Pause(target()));
         }
     }
@@ -312,13 +312,13 @@ pub(crate) fn asked(run: &CurrentRun, what: &Intervention<Tree>, language: Langu
         nodes.map(|node| run.name(node).to_owned()).collect::<Vec<_>>().join(", ")
     };
     let one = |target: &Target| names(std::slice::from_ref(target));
-    match Decoded::of(what) {
-        Decoded::Crash(target, _) => language.pick(word::try_crash_node(one(target))),
-        Decoded::Restart(target) => language.pick(word::try_restart(one(target))),
-        Decoded::Partition(groups) => language.pick(word::try_cut_off(names(&groups.concat()))),
-        Decoded::Drop(_) => language.pick(told!("Drop the message", "丢弃这条消息")),
-        Decoded::Wipe(target) => language.pick(told!("Wipe {}'s disk", "清空 {} 的磁盘", one(target))),
-        Decoded::Invoke(target, Tree::Map(op)) => {
+    match what {
+        Intervention::Crash(target, _) => language.pick(word::try_crash_node(one(target))),
+        Intervention::Restart(target) => language.pick(word::try_restart(one(target))),
+        Intervention::Partition(groups) => language.pick(word::try_cut_off(names(&groups.concat()))),
+        Intervention::Drop(_) => language.pick(told!("Drop the message", "丢弃这条消息")),
+        Intervention::Wipe(target) => language.pick(told!("Wipe {}'s disk", "清空 {} 的磁盘", one(target))),
+        Intervention::Invoke(target, Tree::Map(op)) => {
             let form = op
                 .iter()
                 .next()
@@ -374,7 +374,7 @@ fn crash(run: &CurrentRun, leader: Option<NodeId>, language: Language) -> Option
         Some(role) => language.pick(word::try_crash_role(run.name(node), language.of(role.word))),
         None => language.pick(word::try_crash_node(run.name(node))),
     };
-    Some(ContextAction::labelled(label, Intervention::Crash(node.into())))
+    Some(ContextAction::labelled(label, Intervention::crash(node.into())))
 }
 
 /// The fewer, with whoever leads among them: what follows is worth watching on both sides.

@@ -9,7 +9,7 @@ use crate::test::outcome::Stopped;
 use netsplit_run::program::Options;
 use netsplit_run::program::maelstrom::{Address, Message, Op, Repeats, Service, Step, Test};
 use netsplit_run::{Tree, program};
-use netsplit_sim::{Decoded, Dice, Intervention, Seed, Target};
+use netsplit_sim::{Dice, Intervention, Seed, Target};
 use std::collections::BTreeMap;
 use std::fs::File;
 use std::time::{Duration, Instant};
@@ -274,31 +274,31 @@ impl<'a> Driver<'a> {
     fn inject(&mut self, fault: &Intervention<Tree>) -> Result<(), Early> {
         let now = self.now();
         let number = |target: &Target| if let Target::Node(node) = target { Some(u32::from(node.0)) } else { None };
-        match Decoded::of(fault) {
-            Decoded::Partition(groups) => {
+        match fault {
+            Intervention::Partition(groups) => {
                 let side = |node| groups.iter().position(|group| group.iter().any(|it| number(it) == Some(node)));
                 self.network.sides = (0..self.test.nodes).map(|node| side(node).unwrap_or(groups.len())).collect();
                 self.at_every_node(&format!("partition: {}", self.network.partition()));
             }
-            Decoded::Cut(Target::Node(from), Target::Node(to)) => {
+            Intervention::Cut(Target::Node(from), Target::Node(to)) => {
                 let [from, to] = [from, to].map(|node| Address::Node(node.0.into()));
                 self.network.cuts.insert((from, to));
                 self.network.event(now, to, &format!("partition: does not hear {from}"));
             }
-            Decoded::Heal => {
+            Intervention::Heal => {
                 self.network.sides.clear();
                 self.network.cuts.clear();
                 self.at_every_node("the partition ends");
             }
-            Decoded::Restart(Target::Node(node)) if self.cluster.is_down(node.0.into()) => {
+            Intervention::Restart(Target::Node(node)) if self.cluster.is_down(node.0.into()) => {
                 self.network.event(now, Address::Node(node.0.into()), "starts again");
                 self.start(node.0.into())?;
             }
-            Decoded::Crash(Target::Node(node), _) => {
+            Intervention::Crash(Target::Node(node), _) => {
                 self.cluster.kill(node.0.into());
                 self.network.event(now, Address::Node(node.0.into()), "is killed");
             }
-            Decoded::Pause(Target::Node(node)) | Decoded::Resume(Target::Node(node)) => {
+            Intervention::Pause(Target::Node(node)) | Intervention::Resume(Target::Node(node)) => {
                 let is_paused = matches!(fault, Intervention::Pause(_));
                 self.cluster.pause(node.0.into(), is_paused);
                 self.network.event(now, Address::Node(node.0.into()), if is_paused { "is paused" } else { "goes on" });

@@ -97,7 +97,7 @@ fn a_fold_opens_when_something_happens_in_it() {
     let (crash, visible) = (Time(5_000 * MS), view.visible());
     let is_folded = |view: &SpaceTimeView| view.folds.stretches().any(|it| it.from < crash && crash < it.to);
     assert!(is_folded(&view));
-    session.intervene(Intervention::Crash(Target::Node(NodeId(0)))).expect("there is such a node");
+    session.intervene(Intervention::crash(Target::Node(NodeId(0)))).expect("there is such a node");
     play(&mut *session, &mut view, 5_000);
     assert!(!is_folded(&view) && view.visible().1.0.abs_diff(visible.1.0) < 1_000);
 }

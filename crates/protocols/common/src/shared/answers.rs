@@ -185,7 +185,7 @@ mod tests {
             found(&[(50, answered.clone()), (250, ignored.clone()), (300, answered)]).expect("one waits");
         assert_eq!(since, at(250));
         assert!(when > at(1_250) && when <= at(1_400), "{when}");
-        let crash = Intervention::Crash(NodeId(1).into());
+        let crash = Intervention::crash(NodeId(1).into());
         assert_eq!(found(&[(50, ignored.clone()), (60, crash.clone())]), None, "a node is down");
         let restart = Intervention::Restart(NodeId(1).into());
         let (when, _) = found(&[(50, ignored), (60, crash), (3_000, restart)]).expect("all are up");
@@ -201,7 +201,7 @@ mod tests {
     #[test]
     fn nobody_answers_for_a_process_that_is_gone() {
         let ignored = Intervention::Invoke(ASKED.into(), Op::Ignore);
-        let (crash, restart) = (Intervention::Crash(ASKED.into()), Intervention::Restart(ASKED.into()));
+        let (crash, restart) = (Intervention::crash(ASKED.into()), Intervention::Restart(ASKED.into()));
         assert_eq!(found(&[(50, ignored.clone()), (60, crash.clone()), (70, restart.clone())]), None);
         assert_eq!(found(&[(50, crash), (60, ignored), (70, restart)]), None);
     }

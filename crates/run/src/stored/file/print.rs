@@ -7,8 +7,8 @@ use crate::start_table::start_of;
 use crate::tree::Tree;
 use crate::{catalogue, names, sites, tolerance};
 use netsplit_sim::{
-    Control, CrashMode, Decoded, Intervention, Latency, Link, Moment, MsgName, NodeId, Planned, Span, Target, Time,
-    Timing, Topology,
+    Control, CrashMode, Intervention, Latency, Link, Moment, MsgName, NodeId, Planned, Span, Target, Time, Timing,
+    Topology,
 };
 use std::fmt::{Display, Write};
 
@@ -235,13 +235,13 @@ impl Printer<'_> {
 
     fn intervention(&self, what: &Intervention<Tree>) -> (String, Vec<(&'static str, String)>) {
         let mut more = Vec::new();
-        let value = match Decoded::of(what) {
-            Decoded::Restart(target)
-            | Decoded::Pause(target)
-            | Decoded::Resume(target)
-            | Decoded::Wipe(target)
-            | Decoded::Turn(target, _) => self.target(target),
-            Decoded::Crash(target, CrashMode { effects, emptied, power_cut }) => {
+        let value = match what {
+            Intervention::Restart(target)
+            | Intervention::Pause(target)
+            | Intervention::Resume(target)
+            | Intervention::Wipe(target)
+            | Intervention::Turn(target, _) => self.target(target),
+            Intervention::Crash(target, CrashMode { effects, emptied, power_cut }) => {
                 more.extend(effects.map(|count| ("effects", count.to_string())));
                 more.extend(emptied.map(|nth| ("emptied", nth.to_string())));
                 more.extend(
@@ -249,41 +249,42 @@ impl Printer<'_> {
                 );
                 self.target(target)
             }
-            Decoded::Fire(target, timer) => {
-                more.extend(timer.map(|timer| ("timer", text(timer))));
+            Intervention::Fire(target, timer) => {
+                more.extend(timer.as_deref().map(|timer| ("timer", text(timer))));
                 self.target(target)
             }
-            Decoded::Clock(target, offset, drift) => {
-                let sign = if offset < 0 { "-" } else { "" };
+            Intervention::Clock(target, offset, drift) => {
+                let sign = if *offset < 0 { "-" } else { "" };
                 let length = span(Span(offset.unsigned_abs()));
                 more.push(("offset", format!("\"{sign}{}", length.trim_start_matches('"'))));
                 more.push(("drift", format!("\"{drift}ppm\"")));
                 self.target(target)
             }
-            Decoded::Disk(target, write, lies) => {
-                more.extend([("write", span(write)), ("lies", lies.to_string())]);
+            Intervention::Disk(target, write, lies) => {
+                more.extend([("write", span(*write)), ("lies", lies.to_string())]);
                 self.target(target)
             }
-            Decoded::Invoke(target, op) => {
+            Intervention::Invoke(target, op) => {
                 more.push(("op", tree(op)));
                 self.target(target)
             }
-            Decoded::Cut(from, to) | Decoded::Mend(from, to) => list([self.target(from), self.target(to)]),
-            Decoded::Partition(groups) => {
+            Intervention::Cut(from, to) | Intervention::Mend(from, to) => list([self.target(from), self.target(to)]),
+            Intervention::Partition(groups) => {
                 let group = |group: &Vec<Target>| list(group.iter().map(|target| self.target(target)));
                 list(groups.iter().map(group))
             }
-            Decoded::Heal => "true".to_owned(),
-            Decoded::Relink(from, to, link) => {
+            Intervention::Heal => "true".to_owned(),
+            Intervention::Relink(from, to, link) => {
                 let ends = [("from", self.target(from)), ("to", self.target(to))];
-                table(ends.into_iter().chain(behaviour(&link, &self.scenario.link)))
+                table(ends.into_iter().chain(behaviour(link, &self.scenario.link)))
             }
-            Decoded::Control(control) => (control == Control::ByHand(true)).to_string(),
-            Decoded::Network(link) => table(behaviour(&link, &self.scenario.link)),
-            Decoded::Drop(name) | Decoded::Duplicate(name) | Decoded::Deliver(name) | Decoded::Damage(name) => {
-                table(self.message(&name))
-            }
-            Decoded::Delay(name, by) => table(self.message(&name).into_iter().chain([("by", span(by))])),
+            Intervention::Control(control) => (*control == Control::ByHand(true)).to_string(),
+            Intervention::Network(link) => table(behaviour(link, &self.scenario.link)),
+            Intervention::Drop(name)
+            | Intervention::Duplicate(name)
+            | Intervention::Deliver(name)
+            | Intervention::Damage(name) => table(self.message(name)),
+            Intervention::Delay(name, by) => table(self.message(name).into_iter().chain([("by", span(*by))])),
         };
         (value, more)
     }

@@ -202,7 +202,7 @@ impl Attack {
         self.intervene(Intervention::Heal);
         self.await_relay(leader);
         self.fire(None, leader, &[(Span::ZERO, Action::Blackout)]);
-        self.fault(Intervention::Crash(leader.into()));
+        self.fault(Intervention::crash(leader.into()));
         let mut next = self.await_election();
         // If it misses a whole term, the next leader must search for the place where their logs part.
         if let Some(missed) = next.filter(|_| self.draw.one_in(2)) {

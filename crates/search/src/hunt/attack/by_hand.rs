@@ -85,7 +85,7 @@ impl Attack {
 
     /// Switches to playing by hand, and draws the run's odds.
     fn take_over(&mut self) -> Option<Odds> {
-        make_move(&mut *self.session, Control::ByHand(true).intervention()).ok()?;
+        make_move(&mut *self.session, Intervention::Control(Control::ByHand(true))).ok()?;
         self.look();
         self.is_short = true;
         self.phase.client_load = ClientLoad::draw(&mut self.draw, self.about, sweep::requests(self.about), true);
@@ -154,8 +154,8 @@ impl Attack {
     }
 
     fn restart(&mut self, node: NodeId) {
-        if self.admit(&Intervention::Crash(node.into())) {
-            self.pick(Intervention::Crash(node.into()));
+        if self.admit(&Intervention::crash(node.into())) {
+            self.pick(Intervention::crash(node.into()));
             self.pick(Intervention::Restart(node.into()));
         }
     }

@@ -42,7 +42,11 @@ impl Attack {
         let Some(class) = novelty.class_of(&*self.session, event) else { return };
         if has_sent && !is_needed && tried.insert(class) {
             let mode = CrashMode { effects: self.gaps_before_files(node).last().copied(), ..CrashMode::default() };
-            self.plan(self.now(), (mode.at(node.into()), Some((Span::ZERO, Intervention::Restart(node.into())))), true);
+            self.plan(
+                self.now(),
+                (Intervention::Crash(node.into(), mode), Some((Span::ZERO, Intervention::Restart(node.into())))),
+                true,
+            );
         }
     }
 
@@ -106,7 +110,7 @@ impl Attack {
     fn kill_at_point(&mut self, node: NodeId) {
         let crash = if self.gaps_before_files(node).is_empty() && self.draw.one_in(3) {
             let modes = self.crash_modes(node);
-            self.draw.0.pick(&modes).copied().unwrap_or_default().at(node.into())
+            Intervention::Crash(node.into(), self.draw.0.pick(&modes).copied().unwrap_or_default())
         } else {
             self.crash(node)
         };

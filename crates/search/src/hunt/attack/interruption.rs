@@ -16,7 +16,7 @@ impl Attack {
         let others = (0..self.shown.len() as u16).map(NodeId).filter(|node| *node != here);
         for node in std::iter::once(here).chain(others) {
             if everybody || node == here || leads(&self.shown[node.index()]) {
-                self.carry_out((Intervention::Crash(node.into()), None), true);
+                self.carry_out((Intervention::crash(node.into()), None), true);
                 self.repair(first);
             }
         }
@@ -48,7 +48,7 @@ impl Attack {
         for _ in 0..(self.shown.len() - 1) / 2 {
             let busy = if self.draw.one_in(2) { self.leader().or(self.latest_node()) } else { None };
             let node = busy.unwrap_or_else(|| self.anybody());
-            self.carry_out((Intervention::Crash(node.into()), None), true);
+            self.carry_out((Intervention::crash(node.into()), None), true);
         }
         let events = EVENTS_PER_NODE * self.shown.len() as u32;
         for _ in 0..self.draw.between(1, 3) {

@@ -8,7 +8,7 @@ use netsplit_run::{Capabilities, MailNow, Tree};
 use netsplit_sim::ordered::Set;
 use netsplit_sim::trace::{MessageRow, What};
 use netsplit_sim::{
-    Condition, Decoded, EventId, Intervention, Latency, Link, Manner, MsgName, NodeId, Shape, Span, Target, Time,
+    Condition, EventId, Intervention, Latency, Link, Manner, MsgName, NodeId, Shape, Span, Target, Time,
 };
 
 /// A fault or a request, and what follows so much later, such as its repair. The allowance pays for the first alone.
@@ -33,9 +33,9 @@ impl Attack {
     /// The repair that is planned already for the same link or disk, or else `repair`. That one restores the present state,
     /// which may be an earlier fault's.
     pub(super) fn first_repair(&self, repair: Intervention<Tree>) -> Intervention<Tree> {
-        use Decoded::{Disk, Relink};
+        use Intervention::{Disk, Relink};
         let is_alike = |what: &&Intervention<Tree>| {
-            let kinds = (Decoded::of(what), Decoded::of(&repair));
+            let kinds = (*what, &repair);
             matches!(kinds, (Relink(..), Relink(..)) | (Disk(..), Disk(..))) && what.targets() == repair.targets()
         };
         let repairs = self.agenda.iter().filter(|(.., is_fault)| !is_fault);
@@ -80,7 +80,7 @@ impl Attack {
     /// Whether a crash of a graded node would lose a write to a disk that was made slow. Nothing that depends on that write has
     /// left the node. But the exam has seen the variables, and would blame the solution for forgetting them.
     fn misleads_exam(&self, what: &Intervention<Tree>) -> bool {
-        let (Decoded::Crash(Target::Node(node), _), Some(world)) = (Decoded::of(what), self.world()) else {
+        let (Intervention::Crash(Target::Node(node), _), Some(world)) = (what, self.world()) else {
             return false;
         };
         let (write, lies) = world.disk(*node);

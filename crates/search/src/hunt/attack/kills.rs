@@ -27,7 +27,7 @@ impl Attack {
             let seed = self.draw.between(1, 1_000) as u32;
             mode.power_cut = Some(self.any([0, seed]));
         }
-        mode.at(node.into())
+        Intervention::Crash(node.into(), mode)
     }
 
     /// All ways to crash a node right after its event. The ordinary one is the last.

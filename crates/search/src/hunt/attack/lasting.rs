@@ -3,7 +3,7 @@
 
 use super::Attack;
 use netsplit_run::Tree;
-use netsplit_sim::{Decoded, Intervention, Latency, Link, NodeId};
+use netsplit_sim::{Intervention, Latency, Link, NodeId};
 
 /// The link is that of one of so many latest messages: in most systems, most links are never used.
 const RECENT: u32 = 64;
@@ -36,7 +36,7 @@ impl Attack {
         let (from, to) = self.draw.0.pick(&links).copied().unwrap_or((one, other));
         let cut = |from: NodeId, to: NodeId| Intervention::Cut(from.into(), to.into());
         match self.draw.0.below(8) {
-            0 => vec![Intervention::Crash(to.into())],
+            0 => vec![Intervention::crash(to.into())],
             1 => vec![Intervention::Pause(to.into())],
             2 | 3 => vec![Intervention::Partition(vec![vec![self.server().into()]])],
             _ if from == to => Vec::new(),
@@ -51,10 +51,10 @@ impl Attack {
 
     /// Whether an intervention would do nothing but end the lasting fault.
     pub(super) fn ends_lasting_fault(&self, what: &Intervention<Tree>) -> bool {
-        use Decoded::{Crash, Cut, Mend, Pause, Relink, Restart, Resume};
+        use Intervention::{Crash, Cut, Mend, Pause, Relink, Restart, Resume};
         self.lasting.iter().any(|fault| {
             let undoes = matches!(
-                (Decoded::of(fault), Decoded::of(what)),
+                (fault, what),
                 (Crash(..), Restart(_)) | (Pause(_), Resume(_)) | (Cut(..), Mend(..)) | (Relink(..), Relink(..))
             );
             undoes && fault.targets() == what.targets()

@@ -95,7 +95,7 @@ impl Attack {
         let kinds = self.outages();
         let repair = match self.draw.0.pick(&kinds) {
             Some(FaultKind::Crash) => {
-                self.fault(Intervention::Crash(node.into()));
+                self.fault(Intervention::crash(node.into()));
                 Intervention::Restart(node.into())
             }
             Some(FaultKind::Pause) => {

@@ -188,7 +188,7 @@ impl Attack {
     }
 
     fn node_faults(&self, node: NodeId, event: EventId, outage: Span) -> Vec<(Strikes, Steps)> {
-        use Intervention::{Clock, Disk, Fire, Pause, Restart, Resume, Turn, Wipe};
+        use Intervention::{Clock, Crash, Disk, Fire, Pause, Restart, Resume, Turn, Wipe};
         let Some(world) = self.world() else { return Vec::new() };
         let (at, later) = (|| node.into(), Strikes::Events(node));
         let until = |what: Intervention<Tree>, repair| (what, Some((outage, repair)));
@@ -209,7 +209,7 @@ impl Attack {
         all.extend(
             self.timers_at(event).iter().map(|(name, ..)| (Strikes::Now, (Fire(at(), Some((*name).to_owned())), None))),
         );
-        let crashes = self.crash_modes(node).into_iter().map(|mode| mode.at(at()));
+        let crashes = self.crash_modes(node).into_iter().map(|mode| Crash(at(), mode));
         for stop in std::iter::once(Wipe(at())).chain(crashes) {
             all.extend([Span::ZERO, outage].map(|down| (Strikes::Now, (stop.clone(), Some((down, Restart(at())))))));
         }

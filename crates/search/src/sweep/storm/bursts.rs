@@ -61,7 +61,7 @@ impl<'s> Storm<'s> {
             } else {
                 let crash = now + self.draw.millis(4, 25);
                 let restart = crash + self.draw.any_millis(1, 8);
-                self.at(crash, Intervention::Crash(node.into()));
+                self.at(crash, Intervention::crash(node.into()));
                 self.at(restart, Intervention::Restart(node.into()));
             }
         }
@@ -82,7 +82,7 @@ impl<'s> Storm<'s> {
         self.stir(*second, at);
         at += self.draw.millis(1, 5) + trip;
         for node in others {
-            self.at(at, Intervention::Crash((*node).into()));
+            self.at(at, Intervention::crash((*node).into()));
             let restart = at + self.draw.any_millis(1, 8);
             self.at(restart, Intervention::Restart((*node).into()));
         }
@@ -110,7 +110,7 @@ impl<'s> Storm<'s> {
             self.at(now, Intervention::Invoke(victim.clone(), op));
         }
         let crash = now + self.moment();
-        self.at(crash, Intervention::Crash(victim));
+        self.at(crash, Intervention::crash(victim));
         let restart = crash + self.draw.any_millis(4, 800);
         self.at(restart, Intervention::Restart(Target::Role("down".to_owned())));
         restart
@@ -122,7 +122,7 @@ impl<'s> Storm<'s> {
         self.ask_chief(chief, now);
         let crash = now + self.draw.any_millis(1, 100);
         let restart = crash + self.draw.any_millis(4, 800);
-        self.at(crash, Intervention::Crash(chief.into()));
+        self.at(crash, Intervention::crash(chief.into()));
         self.at(restart, Intervention::Restart(chief.into()));
         restart
     }
@@ -141,7 +141,7 @@ impl<'s> Storm<'s> {
         let (dark, mut back) = (now + self.draw.any_millis(1, 100), now);
         for node in &victims {
             let crash = dark + self.draw.millis(0, 10);
-            self.at(crash, Intervention::Crash((*node).into()));
+            self.at(crash, Intervention::crash((*node).into()));
             back = back.max(crash);
         }
         for node in victims {
@@ -193,7 +193,7 @@ impl<'s> Storm<'s> {
             }
             let fails = at + if self.draw.one_in(3) { Span::ZERO } else { self.moment() };
             if self.draw.one_in(3) {
-                self.at(fails, Intervention::Crash(victim.clone()));
+                self.at(fails, Intervention::crash(victim.clone()));
                 let back = fails + self.draw.millis(pace / 2, pace * 2);
                 self.at(back, Intervention::Restart(Target::Role("down".to_owned())));
             } else {
@@ -215,7 +215,7 @@ impl<'s> Storm<'s> {
         for _ in 0..self.draw.between(3, 7) {
             let &[up, down] = pair.as_slice() else { return now };
             if crashes {
-                self.at(at, Intervention::Crash(down.into()));
+                self.at(at, Intervention::crash(down.into()));
                 self.at(at, Intervention::Restart(up.into()));
             } else {
                 self.at(at, Intervention::Partition(vec![vec![down.into()]]));
@@ -364,7 +364,7 @@ impl<'s> Storm<'s> {
         if self.draw.one_in(2) {
             let crash = now + self.draw.millis(5, 100);
             let restart = crash + self.draw.any_millis(4, 400);
-            self.at(crash, Intervention::Crash(target));
+            self.at(crash, Intervention::crash(target));
             self.at(restart, Intervention::Restart(Target::Role("down".to_owned())));
         }
         now + Span::millis(100)

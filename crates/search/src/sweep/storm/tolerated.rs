@@ -3,7 +3,7 @@
 use super::Storm;
 use netsplit_analysis::tolerance::Allowance;
 use netsplit_run::tree::Tree;
-use netsplit_sim::{Decoded, Intervention, NodeId, Planned, Span, Target, Time, in_order};
+use netsplit_sim::{Intervention, NodeId, Planned, Span, Target, Time, in_order};
 
 impl Storm<'_> {
     /// Keeps the faults that are admitted in the order of time. Repairs begin at `ends`.
@@ -16,17 +16,17 @@ impl Storm<'_> {
                 self.name_victim(&mut what, &crashed);
             }
             allowance.bound_clock(&mut what);
-            match Decoded::of(&what) {
-                Decoded::Network(link) => what = Intervention::Network(allowance.in_order(link)),
+            match what {
+                Intervention::Network(link) => what = Intervention::Network(allowance.in_order(link)),
                 // A message that arrives in the instant of a resume would overtake those that have waited.
-                Decoded::Resume(_) if allowance.tolerance().fifo => when.at += Span(1),
+                Intervention::Resume(_) if allowance.tolerance().fifo => when.at += Span(1),
                 _ => {}
             }
-            let keep = match Decoded::of(&what) {
-                Decoded::Invoke(..) => allowance.admit_request(&what, when.at, self.scenario),
-                Decoded::Network(link) if when.at >= ends && link != self.scenario.link => true,
-                Decoded::Network(link) if link == self.scenario.link => self.has_fault_like(&what),
-                Decoded::Clock(..) | Decoded::Disk(..) if when.at >= ends => {
+            let keep = match what {
+                Intervention::Invoke(..) => allowance.admit_request(&what, when.at, self.scenario),
+                Intervention::Network(link) if when.at >= ends && link != self.scenario.link => true,
+                Intervention::Network(link) if link == self.scenario.link => self.has_fault_like(&what),
+                Intervention::Clock(..) | Intervention::Disk(..) if when.at >= ends => {
                     self.has_fault_like(&what)
                         || matches!(what, Intervention::Disk(_, it, _) if it != self.scenario.disk)
                 }
@@ -35,16 +35,16 @@ impl Storm<'_> {
             if !keep {
                 continue;
             }
-            match Decoded::of(&what) {
-                Decoded::Crash(&Target::Node(node), _) if !crashed.contains(&node) => {
+            match what {
+                Intervention::Crash(Target::Node(node), _) if !crashed.contains(&node) => {
                     paused.retain(|other| *other != node);
                     crashed.push(node);
                 }
-                Decoded::Pause(&Target::Node(node)) if !crashed.contains(&node) && !paused.contains(&node) => {
+                Intervention::Pause(Target::Node(node)) if !crashed.contains(&node) && !paused.contains(&node) => {
                     paused.push(node);
                 }
-                Decoded::Restart(&Target::Node(node)) => crashed.retain(|other| *other != node),
-                Decoded::Resume(&Target::Node(node)) => paused.retain(|other| *other != node),
+                Intervention::Restart(Target::Node(node)) => crashed.retain(|other| *other != node),
+                Intervention::Resume(Target::Node(node)) => paused.retain(|other| *other != node),
                 _ => {}
             }
             self.timeline.push(Planned { when, what });
@@ -60,14 +60,14 @@ impl Storm<'_> {
 
     /// Puts a node in place of a role: who will have the role is not known before the run is played.
     fn name_victim(&mut self, what: &mut Intervention<Tree>, crashed: &[NodeId]) {
-        use Decoded::{Clock, Crash, Disk, Fire, Pause, Restart};
-        let back = crashed.first().copied().filter(|_| matches!(Decoded::of(what), Restart(_)));
+        use Intervention::{Clock, Crash, Disk, Fire, Pause, Restart};
+        let back = crashed.first().copied().filter(|_| matches!(what, Restart(_)));
         if let Crash(target, _)
         | Restart(target)
         | Pause(target)
         | Fire(target, _)
         | Clock(target, ..)
-        | Disk(target, ..) = Decoded::of(what)
+        | Disk(target, ..) = &*what
             && matches!(target, Target::Role(_))
         {
             *what = what.aimed(&[back.unwrap_or_else(|| self.chief())]);

@@ -6,7 +6,7 @@ use netsplit_analysis::bug_rules;
 use netsplit_protocols::{Bug, label};
 use netsplit_run::puzzle::{MessageAction, WaitingMessage};
 use netsplit_run::{Session, Tree, faults, timers};
-use netsplit_sim::{Bilingual, Decoded, Localise, told};
+use netsplit_sim::{Bilingual, Intervention, Localise, told};
 
 /// The rule that a bug switches off. A script has no words for its rules, so its bug's name stands for it.
 pub fn rule_text(bug: &Bug, protocol: &str) -> Bilingual {
@@ -24,14 +24,16 @@ pub fn instruction(next: &Move, session: &dyn Session) -> Bilingual {
     };
     let nodes = what.targets().into_iter().filter_map(|target| hit(target, session));
     let who = Vec::from_iter(nodes.map(|node| session.names()[node.index()].as_str())).join(", ");
-    match Decoded::of(what) {
-        Decoded::Crash(..) => told!("Crash {who}.", "让 {who} 崩溃。"),
-        Decoded::Restart(_) => told!("Restart {who}.", "重启 {who}。"),
-        Decoded::Invoke(_, op) => told!("Give {who} the request `{}`.", "向 {who} 发出请求 `{}`。", request(op)),
-        Decoded::Fire(_, name) => {
+    match what {
+        Intervention::Crash(..) => told!("Crash {who}.", "让 {who} 崩溃。"),
+        Intervention::Restart(_) => told!("Restart {who}.", "重启 {who}。"),
+        Intervention::Invoke(_, op) => told!("Give {who} the request `{}`.", "向 {who} 发出请求 `{}`。", request(op)),
+        Intervention::Fire(_, name) => {
             let nodes = session.nodes();
             let node = nodes.iter().find(|node| session.names()[node.id.index()] == who);
-            let Some(timer) = node.and_then(|node| node.timers.iter().find(|timer| Some(timer.name) == name)) else {
+            let Some(timer) =
+                node.and_then(|node| node.timers.iter().find(|timer| Some(timer.name) == name.as_deref()))
+            else {
                 return told!("Let {who}'s next timer expire.", "让 {who} 的下一个定时器到期。");
             };
             // The inbox calls a timer by what it does.

@@ -90,7 +90,7 @@ fn run(instance: &Instance, delay: u64, crash: Time, is_last_lost: bool) -> Opti
         play.act(Intervention::Drop(name))?;
     }
     play.run_to(crash);
-    play.act(Intervention::Crash(WATCHED.into()))?;
+    play.act(Intervention::crash(WATCHED.into()))?;
     let crashed = scene(&play, PictureKind::Diagram);
     let suspicion = play.run_until(&|play| play.role(WATCHER).as_deref() == Some("suspecting"))?;
     let trace = play.session.trace();

@@ -81,7 +81,7 @@ fn crash_or_restart(app: &App, node: &NodeNow) -> OwnMove {
     let (state, id) = (app.state(), node.id);
     let (name, language) = (state.run.name(id), state.ui.language);
     let (label, what) = match node.condition {
-        Condition::Up => (word::try_crash_node(name), Intervention::Crash(id.into())),
+        Condition::Up => (word::try_crash_node(name), Intervention::crash(id.into())),
         Condition::Down => (word::try_restart(name), Intervention::Restart(id.into())),
         Condition::Paused => (word::try_resume(name), Intervention::Resume(id.into())),
     };

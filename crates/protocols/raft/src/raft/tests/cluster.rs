@@ -99,7 +99,7 @@ impl Cluster {
         self
     }
     pub fn crash(&mut self, server: u16) -> &mut Cluster {
-        self.apply(Intervention::Crash(n(server).into()))
+        self.apply(Intervention::crash(n(server).into()))
     }
     pub fn restart(&mut self, server: u16) -> &mut Cluster {
         self.apply(Intervention::Restart(n(server).into()))

@@ -38,7 +38,7 @@ fn crash_everywhere(config: Config) {
 }
 
 fn crash_and_return(cluster: &mut Cluster, server: NodeId) {
-    cluster.apply(Intervention::Crash(server.into())).run(Span::millis(30));
+    cluster.apply(Intervention::crash(server.into())).run(Span::millis(30));
     cluster.apply(Intervention::Restart(server.into())).run(Span::secs(2));
     cluster.invoke(6, put("x", "the last")).run(Span::secs(2));
     assert_eq!(cluster.violation(), None);

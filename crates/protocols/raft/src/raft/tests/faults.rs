@@ -49,7 +49,7 @@ fn fault(cluster: &mut Cluster, servers: u16, dice: &mut Dice, turn: u32) {
         0 | 1 => cluster.invoke(servers + 1 + dice.below(2) as u16, op),
         2 | 3 => cluster.apply(Intervention::Invoke(leader(), put("x", &value).into())),
         4 => cluster.crash(server),
-        5 => cluster.apply(Intervention::Crash(leader())),
+        5 => cluster.apply(Intervention::crash(leader())),
         6 | 7 => cluster.restart(server),
         8 => cluster.crash(server).restart(server),
         9 => {

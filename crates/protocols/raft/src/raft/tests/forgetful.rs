@@ -84,7 +84,7 @@ fn state_machine_safety_fails_when_a_snapshot_does_not_hold_what_was_applied() {
     let mut world = forgetful(&Config { snapshot_every: 1, ..Config::default() }, &mut monitor);
     let event = world.apply(&put(), &mut ());
     assert_eq!(look(&mut monitor, &world, event), Ok(()));
-    let event = world.apply(&Intervention::Crash(NodeId(0).into()), &mut ());
+    let event = world.apply(&Intervention::crash(NodeId(0).into()), &mut ());
     assert_eq!(look(&mut monitor, &world, event), Ok(()));
     let event = world.apply(&Intervention::Restart(NodeId(0).into()), &mut ());
     let violation = look(&mut monitor, &world, event).expect_err("its store is empty");

@@ -147,7 +147,7 @@ fn drifting(seed: u64, drift: u64, clock_drift_bound: u32, bug: Option<Bug>) -> 
         match dice.below(44) {
             0..4 => cluster.apply(Intervention::Partition(vec![vec![leader(), n(7).into()]])),
             4 => cluster.heal(),
-            5 => cluster.apply(Intervention::Crash(server.into())),
+            5 => cluster.apply(Intervention::crash(server.into())),
             6 | 7 => cluster.apply(Intervention::Restart(Target::Role("down".to_owned()))),
             8 => cluster.apply(Intervention::Pause(server.into())),
             9..12 => cluster.apply(Intervention::Resume(server.into())),

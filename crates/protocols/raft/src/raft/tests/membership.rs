@@ -329,7 +329,7 @@ fn a_crash_of_anybody_at_any_event_of_a_change_leaves_it_done_or_undone() {
         base.step().expect("heartbeats never end");
         for server in 0..5 {
             let mut cluster = base.clone();
-            cluster.apply(Intervention::Crash(NodeId(server).into())).run(Span::millis(30));
+            cluster.apply(Intervention::crash(NodeId(server).into())).run(Span::millis(30));
             cluster.apply(Intervention::Restart(NodeId(server).into())).run(Span::secs(2));
             cluster.put(6, "the last").run(Span::secs(2));
             assert_eq!(cluster.violation(), None);

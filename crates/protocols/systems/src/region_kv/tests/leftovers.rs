@@ -183,7 +183,7 @@ fn the_load_of_idle_regions_falls_to_zero_and_they_merge() {
 fn a_driver_whose_reservation_was_lost_splits_regions_when_it_leads_again() {
     let mut cluster = plan(Config { splits: Vec::new(), split_size: 4, ..Config::default() }).start();
     cluster.run_until(1).fire(D1, "election").run_until(95).together(&[D1]).run_until(800).heal();
-    cluster.run_until(1_500).apply(Intervention::Crash(Target::Role("leading-driver".into())));
+    cluster.run_until(1_500).apply(Intervention::crash(Target::Role("leading-driver".into())));
     cluster.run_until(1_680).fire(D1, "election").run_until(2_500).repair();
     assert_eq!(cluster.role(D1), "leading-driver");
     for nth in 0..10 {

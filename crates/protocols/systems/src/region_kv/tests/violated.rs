@@ -135,7 +135,7 @@ pub fn a_lock_that_is_removed_without_asking_halves_a_transfer() {
 pub fn timestamps_that_were_not_reserved_come_again() {
     let mut cluster = plan(Config::default()).bug(Bug::TimestampsNotReserved as usize).start();
     cluster.run(500).ask(C1, transfer("k1", "k7", 3)).run(1_000);
-    cluster.apply(Intervention::Crash(Target::Role("leading-driver".into()))).run(1_000);
+    cluster.apply(Intervention::crash(Target::Role("leading-driver".into()))).run(1_000);
     cluster.ask(C2, audit("k1 k7")).run_until_violated("time-goes-forward", 2_000);
 }
 

@@ -14,7 +14,8 @@ use crate::tree::Tree;
 use crate::workload::GAPS;
 use netsplit_conditions::{SECOND_NAMES, timeline_key};
 use netsplit_protocols::{Impossible, Words, words};
-use netsplit_sim::{Control, CrashMode, Decoded, Intervention, Manner, Moment, MsgName, Planned, Span, Target};
+use netsplit_sim::stored::crash_of_timer;
+use netsplit_sim::{Control, CrashMode, Intervention, Manner, Moment, MsgName, Planned, Span, Target};
 
 /// Keys of an entry that say more about what happens there.
 const MORE: [(&str, &str); 9] = [
@@ -125,7 +126,7 @@ impl Reader<'_> {
                 }
                 Intervention::Heal
             }
-            "by-hand" => Control::ByHand(value.bool()?).intervention(),
+            "by-hand" => Intervention::Control(Control::ByHand(value.bool()?)),
             "link" => self.relink(value)?,
             "network" => {
                 let mut fields = value.table()?;
@@ -156,10 +157,10 @@ impl Reader<'_> {
         let effects = fields.read("effects", |value| value.whole(0..=u16::MAX))?;
         let emptied = fields.read("emptied", |value| value.whole(1..=u16::MAX))?;
         let mode = CrashMode { effects, emptied, power_cut };
-        if mode != CrashMode::default() && !Capabilities::of_protocol(&self.scenario.protocol).needs_runtime {
+        if !mode.is_ordinary() && !Capabilities::of_protocol(&self.scenario.protocol).needs_runtime {
             self.warn(&node, IGNORED);
         }
-        Ok(mode.at(self.target(node)?))
+        Ok(Intervention::Crash(self.target(node)?, mode))
     }
 
     fn fire(&self, node: Value<'_, '_>, fields: &mut Fields<'_, '_>) -> Read<Intervention<Tree>> {
@@ -167,11 +168,14 @@ impl Reader<'_> {
             "this `fire` crashes the node, because the name of its timer is reserved for crashes. Write `crash`, or name another timer",
             "这个 `fire` 会让节点崩溃，因为该定时器名称保留给崩溃使用。请改写为 `crash`，或指定其他定时器",
         );
-        let what = Intervention::Fire(self.target(node.clone())?, fields.read("timer", Value::string)?);
-        if let Decoded::Crash(..) = Decoded::of(&what) {
+        let target = self.target(node.clone())?;
+        let timer = fields.read("timer", Value::string)?;
+        // A link would read that name as a crash, and a file must mean the same.
+        if let Some(mode) = timer.as_deref().and_then(crash_of_timer) {
             self.warn(&node, RESERVED);
+            return Ok(Intervention::Crash(target, mode));
         }
-        Ok(what)
+        Ok(Intervention::Fire(target, timer))
     }
 
     fn warn(&self, place: &Value<'_, '_>, words: Words) {

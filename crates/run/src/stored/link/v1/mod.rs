@@ -115,6 +115,7 @@ enum WireIntervention {
     Restart(WireTarget),
     Pause(WireTarget),
     Resume(WireTarget),
+    /// Also a crash with a mode, under the name that `netsplit_sim::stored` gives it.
     Fire(WireTarget, Option<String>),
     Clock(WireTarget, i64, i32),
     Disk(WireTarget, Nanos, bool),

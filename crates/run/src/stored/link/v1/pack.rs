@@ -6,6 +6,7 @@ use crate::link::{Link as FullLink, Selection};
 use crate::model::{self, Expectation, Prose, Scenario, Workload};
 use crate::tree::Tree;
 use netsplit_histories::verdict::Level;
+use netsplit_sim::stored::timer_of_crash;
 use netsplit_sim::{Intervention, Manner, Moment, MsgName, Planned, Target, Timing, Topology};
 
 impl From<&FullLink> for Link {
@@ -121,7 +122,8 @@ impl From<&Intervention<Tree>> for WireIntervention {
     fn from(what: &Intervention<Tree>) -> WireIntervention {
         use WireIntervention as Wire;
         match what {
-            Intervention::Crash(target) => Wire::Crash(target.into()),
+            Intervention::Crash(target, mode) if mode.is_ordinary() => Wire::Crash(target.into()),
+            Intervention::Crash(target, mode) => Wire::Fire(target.into(), Some(timer_of_crash(*mode))),
             Intervention::Restart(target) => Wire::Restart(target.into()),
             Intervention::Pause(target) => Wire::Pause(target.into()),
             Intervention::Resume(target) => Wire::Resume(target.into()),
@@ -136,12 +138,10 @@ impl From<&Intervention<Tree>> for WireIntervention {
             }
             Intervention::Heal => Wire::Heal,
             Intervention::Relink(from, to, link) => Wire::Relink(from.into(), to.into(), link.into()),
-            Intervention::Network(link) => match Control::of(what) {
-                Some(Control::ByHand(by_hand)) => Wire::ByHand(by_hand),
-                Some(Control::Cancel(PlanPart::Faults)) => Wire::CancelFaults,
-                Some(Control::Cancel(PlanPart::Requests)) => Wire::CancelRequests,
-                None => Wire::Network(link.into()),
-            },
+            Intervention::Network(link) => Wire::Network(link.into()),
+            Intervention::Control(Control::ByHand(by_hand)) => Wire::ByHand(*by_hand),
+            Intervention::Control(Control::Cancel(PlanPart::Faults)) => Wire::CancelFaults,
+            Intervention::Control(Control::Cancel(PlanPart::Requests)) => Wire::CancelRequests,
             Intervention::Drop(name) => Wire::Drop((*name).into()),
             Intervention::Duplicate(name) => Wire::Duplicate((*name).into()),
             Intervention::Deliver(name) => Wire::Deliver((*name).into()),

@@ -10,6 +10,7 @@ use crate::problem::Problem;
 use crate::session::Cursor;
 use crate::tree::Tree;
 use netsplit_histories::verdict::Level;
+use netsplit_sim::stored::crash_of_timer;
 use netsplit_sim::{EventId, Intervention, Manner, Moment, MsgName, NodeId, Planned, Target, Timing, Topology};
 use netsplit_text::CollectMap;
 
@@ -142,11 +143,14 @@ impl WireIntervention {
     fn unpack(self) -> Result<Intervention<Tree>, Unplayable> {
         use WireIntervention as Wire;
         Ok(match self {
-            Wire::Crash(target) => Intervention::Crash(target.unpack()),
+            Wire::Crash(target) => Intervention::crash(target.unpack()),
             Wire::Restart(target) => Intervention::Restart(target.unpack()),
             Wire::Pause(target) => Intervention::Pause(target.unpack()),
             Wire::Resume(target) => Intervention::Resume(target.unpack()),
-            Wire::Fire(target, timer) => Intervention::Fire(target.unpack(), timer),
+            Wire::Fire(target, timer) => match timer.as_deref().and_then(crash_of_timer) {
+                Some(mode) => Intervention::Crash(target.unpack(), mode),
+                None => Intervention::Fire(target.unpack(), timer),
+            },
             Wire::Clock(target, offset, drift) => Intervention::Clock(target.unpack(), offset, drift),
             Wire::Disk(target, write, lies) => Intervention::Disk(target.unpack(), write.span(), lies),
             Wire::Invoke(target, op) => Intervention::Invoke(target.unpack(), op.unpack()?),
@@ -166,9 +170,9 @@ impl WireIntervention {
             Wire::Turn(target, manner) => Intervention::Turn(target.unpack(), manner.unpack()),
             Wire::Wipe(target) => Intervention::Wipe(target.unpack()),
             Wire::Damage(name) => Intervention::Damage(name.unpack()),
-            Wire::ByHand(by_hand) => Control::ByHand(by_hand).intervention(),
-            Wire::CancelFaults => Control::Cancel(PlanPart::Faults).intervention(),
-            Wire::CancelRequests => Control::Cancel(PlanPart::Requests).intervention(),
+            Wire::ByHand(by_hand) => Intervention::Control(Control::ByHand(by_hand)),
+            Wire::CancelFaults => Intervention::Control(Control::Cancel(PlanPart::Faults)),
+            Wire::CancelRequests => Intervention::Control(Control::Cancel(PlanPart::Requests)),
         })
     }
 }

@@ -61,7 +61,7 @@ fn downtime(range: Range, seed: u64) -> Span {
         world.step(&mut ());
     }
     world.wait_until(crash);
-    world.apply(&Intervention::Crash(LEADER.into()), &mut ());
+    world.apply(&Intervention::crash(LEADER.into()), &mut ());
     run_until_somebody_leads(&mut world, crash + CAP);
     world.now().since(crash).min(CAP)
 }
