@@ -6,18 +6,25 @@ use crate::execution::digest::Digest;
 use crate::launch::{Launch, disk_with};
 use crate::reasons::impossible;
 use netsplit_common::impossible::within;
-use netsplit_common::{Impossible, words};
+use netsplit_common::{Impossible, Words, words};
 use netsplit_maelstrom::{Consistency, Test, Topology, Workload, workload_name};
 use netsplit_sim::{Ratio, Span};
 use netsplit_wasi_types::Limits;
 use serde::de::IntoDeserializer;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use std::collections::BTreeMap;
 
 /// As many as a scenario's workloads may generate.
 const MOST_REQUESTS: u64 = 100_000;
 const MILLION: u64 = 1_000_000;
 /// A node that loops reaches the higher limit within an hour.
 const INSTRUCTION_LIMITS: std::ops::RangeInclusive<u64> = MILLION..=MILLION * MILLION;
+
+/// What is said about files that no disk can hold.
+pub const BAD_FILES: Words = words(
+    "the files must be a JSON object of texts, with paths like data/a.txt, none of which is a directory too",
+    "文件必须写成由文本组成的 JSON 对象，路径形如 data/a.txt，且不能同时是目录",
+);
 
 /// What a scenario can set. The names and defaults are Maelstrom's.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -61,8 +68,8 @@ pub struct Config {
     /// Each entry is `NAME=value`.
     env: Vec<String>,
     args: Vec<String>,
-    /// The texts of the files that every node finds, by their paths, as a JSON object.
-    files: Option<String>,
+    /// The texts of the files that every node finds, by their paths.
+    files: BTreeMap<String, String>,
     rules: Option<Rules>,
     elects_within: Option<Span>,
     serves_within: Option<Span>,
@@ -78,12 +85,8 @@ pub struct Config {
     pub(crate) requests: Vec<String>,
     /// The most instructions of all nodes together.
     pub(crate) instruction_budget: Option<u64>,
-    /// The text of the main file, if the scenario holds its JavaScript. `netsplit_run::program` makes the program of it.
-    source: Option<String>,
-    /// The other files, as a JSON object. A link can hold a long text, but no large table.
-    imports: Option<String>,
-    /// The lab that the test belongs to: its address, or its whole file.
-    pub(crate) lab: Option<String>,
+    /// Whether the test belongs to a lab.
+    pub(crate) lab: bool,
 }
 
 impl Default for Config {
@@ -124,7 +127,7 @@ impl Config {
             revision: None,
             env: Vec::new(),
             args: Vec::new(),
-            files: None,
+            files: BTreeMap::new(),
             rules: None,
             elects_within: None,
             serves_within: None,
@@ -134,9 +137,7 @@ impl Config {
             sometimes: Vec::new(),
             requests: Vec::new(),
             instruction_budget: None,
-            source: None,
-            imports: None,
-            lab: None,
+            lab: false,
         }
     }
 
@@ -151,13 +152,8 @@ impl Config {
             let (name, value) = entry.split_once('=').ok_or_else(|| Impossible::new("env", wanted))?;
             env.push((name.to_owned(), value.to_owned()));
         }
-        let wanted = words(
-            "the files must be a JSON object of texts, with paths like data/a.txt, none of which is a directory too",
-            "文件必须写成由文本组成的 JSON 对象，路径形如 data/a.txt，且不能同时是目录",
-        );
-        let files = serde_json::from_str(self.files.as_deref().unwrap_or("{}")).ok();
-        let disk = files.and_then(disk_with).ok_or_else(|| Impossible::new("files", wanted))?;
-        Ok(Launch { env, args: self.args.clone(), disk, tolerates_logs: self.lab.is_some() })
+        let disk = disk_with(self.files.clone()).ok_or_else(|| Impossible::new("files", BAD_FILES))?;
+        Ok(Launch { env, args: self.args.clone(), disk, tolerates_logs: self.lab })
     }
 
     /// The limits at which a node is stopped.

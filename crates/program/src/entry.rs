@@ -67,7 +67,7 @@ impl Entry for Program {
         let (node, client) = (Seat::<Self, Node>::new, Seat::<Self, Client>::new);
         let service = Seat::<Self, Service>::new;
         let (limits, instruction_budget) = (config.limits()?, config.instruction_budget);
-        let (checks, is_lab) = (config.checks(), config.lab.is_some());
+        let (checks, is_lab) = (config.checks(), config.lab);
         let deployment = Arc::new(Arc::new(Deployment {
             module,
             limits,

@@ -3,7 +3,7 @@
 
 use netsplit_clocks::{Notation, TEXTBOOK};
 use netsplit_common::any::{self, AnyProtocol, Settings};
-use netsplit_common::start::{Review, Reviewer, reviewer};
+use netsplit_common::start::{Given, Review, Reviewer, reviewer};
 use netsplit_common::{Cast, Listed, Words};
 use netsplit_script::systems;
 use std::sync::OnceLock;
@@ -39,17 +39,17 @@ pub fn usual_settings(name: &str) -> Option<Settings> {
     Some(settings)
 }
 
-/// Reviews the settings of a scenario, among which its table of the start is. A protocol without a form has an empty one.
-pub fn review(name: &str, settings: Settings, cast: &Cast) -> Review {
+/// Reviews a scenario's table of the start, with its settings. A protocol without a form has an empty one.
+pub fn review(name: &str, settings: Settings, given: &Given, cast: &Cast) -> Review {
     if let Some(system) = systems::find(name) {
-        return system.review(settings.into(), cast);
+        return system.review(settings.into(), given, cast);
     }
     // A script has settings that its `Config` does not know.
     if name == netsplit_script::script::ABOUT.name {
-        return netsplit_script::script::review(settings.into(), cast);
+        return netsplit_script::script::review(settings.into(), given, cast);
     }
     match PROTOCOLS.iter().zip(REVIEWERS).find(|(protocol, _)| protocol.about.name == name) {
-        Some((_, Some(review))) => review(settings.into(), cast),
+        Some((_, Some(review))) => review(settings.into(), given, cast),
         _ => Review::default(),
     }
 }

@@ -6,8 +6,6 @@ use crate::form;
 use crate::model::Scenario;
 use crate::names;
 use crate::problem::Problem;
-use crate::reserved::START;
-use crate::start_table::start_of;
 use crate::tree::Tree;
 use netsplit_protocols::{About, Bugs, FieldKind, Impossible, words};
 use netsplit_sim::{Intervention, Network, Planned};
@@ -16,16 +14,6 @@ use netsplit_text::words::quoted;
 use serde_json::{Error, Value};
 use std::collections::BTreeMap;
 use std::convert::Infallible;
-
-/// What the scenario sets, with its given start. `names` are those of its nodes.
-pub(crate) fn settings(scenario: &Scenario, names: &[String]) -> Value {
-    let mut settings = Value::from(Tree::Map(scenario.settings()));
-    let start = start_of(scenario);
-    if !start.is_empty() {
-        settings[START] = start.as_setting(names);
-    }
-    settings
-}
 
 /// Which of the settings is to blame for an error that does not say so: those that fail alone, tried one by one.
 pub(crate) fn blame(settings: &BTreeMap<String, Tree>, all: &Error, alone: fn(Value) -> Option<Error>) -> Unplayable {

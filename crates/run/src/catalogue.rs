@@ -1,16 +1,15 @@
 //! The catalogue of protocols.
 
 use crate::problem::Problem;
-use crate::tree::Tree;
 use netsplit_protocols::About;
 use netsplit_protocols::any::AnyProtocol;
 use netsplit_protocols::catalogue::all;
 use netsplit_protocols::script::{self, Design, systems};
 use netsplit_text::words::Misspelt;
-use std::collections::BTreeMap;
+use serde_json::json;
 use std::sync::{Arc, LazyLock};
 
-/// The protocol whose setting of the same name is a script.
+/// The protocol whose nodes run a scenario's own script.
 pub const SCRIPT: &str = "script";
 
 static ABOUT: LazyLock<Vec<&'static About>> = LazyLock::new(|| all().map(|one| one.about).collect());
@@ -36,19 +35,14 @@ pub fn about(name: &str) -> Option<&'static About> {
     find(name).map(|protocol| protocol.about)
 }
 
-/// The same for a scenario's settings: a script has its own kinds of nodes. If it has a mistake, scripts in general.
-pub(crate) fn about_with(name: &str, config: &BTreeMap<String, Tree>) -> Option<&'static About> {
+/// The same for a scenario's script, which has its own kinds of nodes. If it has a mistake, scripts in general.
+pub(crate) fn about_with(name: &str, script: Option<&str>) -> Option<&'static About> {
     let protocol = find(name)?;
-    let script = config.get_key_value(SCRIPT).filter(|_| name == SCRIPT);
-    let settings = script.map(|(key, text)| Tree::Map([(key.clone(), text.clone())].into()));
-    Some(settings.and_then(|settings| (protocol.about_with)(settings.into()).ok()).unwrap_or(protocol.about))
+    let own = script.and_then(|text| (protocol.about_with)(json!({ SCRIPT: text })).ok());
+    Some(own.unwrap_or(protocol.about))
 }
 
-/// The script that a protocol runs with these settings, if it is one and has no mistake.
-pub(crate) fn design(name: &str, config: &BTreeMap<String, Tree>) -> Option<Arc<Design>> {
-    let text = match config.get(SCRIPT) {
-        Some(Tree::Text(text)) if name == SCRIPT => text,
-        _ => systems::find(name)?.script,
-    };
-    script::design(text).ok()
+/// A scenario's own script, or else that of its protocol. Nothing if there is none, or it has a mistake.
+pub(crate) fn design(name: &str, own: Option<&str>) -> Option<Arc<Design>> {
+    script::design(own.or_else(|| Some(systems::find(name)?.script))?).ok()
 }

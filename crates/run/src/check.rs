@@ -5,10 +5,11 @@ use crate::capabilities::Capabilities;
 use crate::model::{Expectation, Scenario, Workload};
 use crate::problem::Problem;
 use crate::start_table::TableError;
-use crate::tolerance::{self, TOLERATES};
+use crate::stored::config;
+use crate::tolerance::TOLERATES;
 use crate::tree::Tree;
 use crate::{Link, catalogue};
-use crate::{names, start_table};
+use crate::{names, sites, start_table};
 use netsplit_protocols::any::Obstacle;
 use netsplit_protocols::{About, FieldKind, Impossible, OpForm, Words, words};
 use netsplit_sim::{
@@ -43,7 +44,7 @@ const MOST_SKEW: u32 = 4;
 pub(crate) const LONGEST_NAME: usize = 100;
 pub(crate) const LONGEST_TEXT: usize = 2_000;
 pub(crate) const LARGEST_TREE: usize = 1_000;
-/// A script is a setting, too.
+/// It bounds a script and a program's source, too.
 pub(crate) const LARGEST_SETTING: usize = 40_000;
 
 /// Why a scenario cannot be played.
@@ -142,7 +143,7 @@ fn each<T>(items: &[T], most: usize, check: impl Fn(&T) -> Verdict) -> Verdict {
 pub fn protocol(scenario: &Scenario) -> Result<&'static About, Unplayable> {
     let found = catalogue::find(&scenario.protocol);
     let protocol = found.ok_or_else(|| Unplayable::new(catalogue::unknown(&scenario.protocol)).within("protocol"))?;
-    match (protocol.about_with)(Tree::Map(scenario.settings()).into()) {
+    match (protocol.about_with)(scenario.protocol_config()) {
         Ok(about) => Ok(about),
         Err(Obstacle::Impossible(it)) => {
             let setting = it.setting;
@@ -156,13 +157,14 @@ pub fn protocol(scenario: &Scenario) -> Result<&'static About, Unplayable> {
 /// Checks bounds and names. What only the protocol can judge (its settings, the fields of its operations) is left to
 /// [`open`](crate::open()). Returns the protocol.
 pub fn check(scenario: &Scenario) -> Result<&'static About, Unplayable> {
-    scenario.config.iter().try_for_each(|(key, value)| setting(value).within(key.as_str())).within("config")?;
+    // Whatever passes must fit into a link.
+    config::whole(scenario).iter().try_for_each(|(key, value)| setting(value).within(key.as_str())).within("config")?;
     let about = protocol(scenario)?;
     let checker = Checker { about, scenario };
     checker.prose()?;
     checker.clockwork()?;
     checker.nodes().within("nodes")?;
-    tolerable(scenario).within(TOLERATES)?;
+    scenario.tolerance.delay.map_or(Ok(()), positive).within("delay").within(TOLERATES)?;
     if let Err(TableError { why, keys }) = start_table::check(scenario) {
         let refusal = Unplayable::new(start_table::problem(why));
         return Err(keys.iter().fold(refusal, |it, key| it.within(key.as_str())).within(start_table::KEY));
@@ -261,7 +263,8 @@ impl Checker<'_> {
     fn network(&self) -> Verdict {
         link(&self.scenario.link)?;
         self.topology().within("topology")?;
-        let sites = crate::sites::read(self.scenario).map_err(Unplayable::new).within("sites")?;
+        let sites = self.scenario.site_plan();
+        ensure(sites.is_possible(), || sites::problem(sites::NO_GROUPS, &[])).within("sites")?;
         duration(sites.latency).within("site-latency")?;
         sites.pairs.into_values().try_for_each(duration).within("site-pairs")?;
         match self.scenario.timing {
@@ -417,7 +420,7 @@ impl Checker<'_> {
 
     /// The operations of such a program are not known, and the start of its run names the setting.
     fn is_program_with_wrong_setting(&self) -> bool {
-        let settings = || Tree::Map(self.scenario.settings()).into();
+        let settings = || self.scenario.protocol_config();
         self.about.name == netsplit_program::PROGRAM && (netsplit_program::PROTOCOL.about_with)(settings()).is_err()
     }
 
@@ -530,11 +533,6 @@ fn latency(latency: &Latency) -> Verdict {
 
 fn duration(span: Span) -> Verdict {
     ensure(span <= LONGEST, || Problem::TooLong(span))
-}
-
-fn tolerable(scenario: &Scenario) -> Verdict {
-    let tolerance = tolerance::read(scenario).map_err(Unplayable::new)?;
-    tolerance.delay.map_or(Ok(()), positive).within("delay")
 }
 
 fn positive(span: Span) -> Verdict {

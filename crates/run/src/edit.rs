@@ -47,8 +47,7 @@ pub struct Edited {
 
 /// Changes the network of a scenario that has been checked.
 pub fn edit(scenario: &Scenario, change: &Change) -> Result<Edited, Unplayable> {
-    let about = catalogue::about_with(&scenario.protocol, &scenario.config)
-        .ok_or_else(|| Unplayable::new(catalogue::unknown(&scenario.protocol)))?;
+    let about = scenario.about().ok_or_else(|| Unplayable::new(catalogue::unknown(&scenario.protocol)))?;
     match change {
         Change::Shape(topology) => Ok(wired(scenario, about, topology.clone())),
         Change::Link(a, b) => {
@@ -152,8 +151,8 @@ pub(crate) fn carry_over(old: &Scenario, mut next: Scenario, moved: &Moved) -> E
     tolerance.reliable = tolerance.reliable.iter().filter_map(|node| moved.node(*node)).collect();
     let Annotations { names, is_exercise } = Annotations::of(old);
     let names = names.into_iter().filter_map(|(at, name)| Some((Position { node: moved.node(at.node)?, ..at }, name)));
-    Annotations { names: names.collect(), is_exercise }.store(&mut next);
-    let mut sites = old.sites();
+    next.drawing = Annotations { names: names.collect(), is_exercise };
+    let mut sites = old.site_plan();
     sites.groups.iter_mut().for_each(|group| *group = group.iter().filter_map(|node| moved.node(*node)).collect());
     let next = with_start_of(old, next, moved);
     Edited { scenario: next.with_tolerance(&tolerance).with_sites(&sites), before, dropped: planned - left }

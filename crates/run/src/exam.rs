@@ -6,12 +6,11 @@
 
 use crate::catalogue;
 use crate::check::turns;
-use crate::model::{EXAM, Scenario};
+use crate::model::Scenario;
 use crate::names::request_name;
 use crate::tree::Tree;
 use netsplit_protocols::script::{self, Design};
 use netsplit_sim::Intervention;
-use netsplit_sim::digest::digest;
 use netsplit_text::SharedSort;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -27,17 +26,6 @@ const FRESH: &str = "{n}";
 const USUAL_AMOUNT: i64 = 10;
 /// So many of the scenario's own values are kept for a parameter.
 const MOST_EXAMPLES: usize = 16;
-/// The digests of the exams that the gallery's exercises had in earlier releases. Links to those keep their own exam.
-/// Whoever changes an exam adds its old digest here, and leaves the scenario around it as it is.
-const EARLIER_EXAMS: [(&str, &[u64]); 7] = [
-    ("script/unique-ids", &[0x8845_0774_748f_44f0, 0xe22f_323c_1dd4_03e4]),
-    ("script/broadcast", &[0x58c8_0f17_8441_3366, 0xe763_2f89_7910_b173]),
-    ("script/counter", &[0xacd5_efc2_70ab_28ab, 0xc109_0ced_02e4_e715]),
-    ("script/mutual-exclusion", &[0x6dbe_8778_e93f_da7b, 0x64ba_3b95_cf6e_dd54]),
-    ("script/leader-election", &[0x0935_b96f_854b_e734, 0xa806_5e4e_df32_1a6a]),
-    ("script/register", &[0xf874_c0ad_7ea3_29f0, 0x6fbd_59ed_9666_8117]),
-    ("script/replicated-log", &[0x4799_5eec_b13a_3ac2, 0x1d1b_5e9c_b188_28a0]),
-];
 
 /// A scenario's exam. Nothing if it has none, or one with a mistake.
 pub fn design(scenario: &Scenario) -> Option<Arc<Design>> {
@@ -50,21 +38,9 @@ pub fn as_written(scenario: &Scenario) -> String {
     exam.split(ADDED).next().unwrap_or_default().to_owned()
 }
 
-/// Whether a scenario has an exam that the gallery's exercise of this name had in an earlier release.
-pub fn is_earlier(name: &str, scenario: &Scenario) -> bool {
-    let own = digest(as_written(scenario).as_str());
-    EARLIER_EXAMS.iter().any(|(exercise, all)| *exercise == name && all.contains(&own))
-}
-
-/// The scenario with this exam.
-pub fn with_exam(mut scenario: Scenario, exam: String) -> Scenario {
-    scenario.config.insert(EXAM.to_owned(), Tree::Text(exam));
-    scenario
-}
-
 /// The same exercise with an exam that declares its requests.
 pub fn with_requests(scenario: &Scenario) -> Scenario {
-    let (Some(exam), Some(first)) = (design(scenario), catalogue::design(&scenario.protocol, &scenario.config)) else {
+    let (Some(exam), Some(first)) = (design(scenario), catalogue::design(&scenario.protocol, scenario.script())) else {
         return scenario.clone();
     };
     let text = &exam.program.text;
@@ -83,7 +59,7 @@ pub fn with_requests(scenario: &Scenario) -> Scenario {
         let parameters: Vec<_> = known_as(handler.fields, given).into_iter().map(parameter).collect();
         lines.insert(handler.name, format!("request {}({})\n", handler.name, parameters.join(", ")));
     }
-    with_exam(scenario.clone(), format!("{text}{ADDED}{}", lines.into_values().collect::<String>()))
+    scenario.clone().with_exam(Some(format!("{text}{ADDED}{}", lines.into_values().collect::<String>())))
 }
 
 /// The requests of the timeline and the workloads, each with the number of its turns.

@@ -4,12 +4,13 @@ use crate::faults;
 pub use crate::faults::FaultKind;
 use netsplit_sim::{Bilingual, Localise, told};
 use netsplit_text::words::quoted;
+use serde::{Deserialize, Serialize};
 use std::fmt::{self, Display, Formatter};
 use std::str::FromStr;
 
 /// How many faults of each kind a search may add to one run. It is written like `crash=2,lost`: up to two crashes, any number of
 /// lost messages, and nothing else.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct FaultBudget([u32; FaultKind::NAMED.len()]);
 
 const UNLIMITED: u32 = u32::MAX;

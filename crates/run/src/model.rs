@@ -1,16 +1,28 @@
 //! The scenario model: the parsed contents of a scenario file or a link.
 
-use crate::catalogue::SCRIPT;
+pub(crate) mod annotations;
+mod code;
+mod given_start;
+
+pub use code::{Code, Files, LabReference, Program};
+pub use given_start::GivenStart;
+
+use crate::catalogue::{self, SCRIPT};
+use crate::sites::SitePlan;
+use crate::tolerance::Tolerance;
 use crate::tree::Tree;
+use annotations::Annotations;
 use netsplit_histories::verdict::Level;
+use netsplit_protocols::About;
+use netsplit_protocols::picture::PictureKind;
 use netsplit_sim::{Link, Moment, NodeId, PlanPart, Planned, Span, Target, Time, Timing, Topology};
 use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
-/// The setting that holds the script of an exam.
-pub(crate) const EXAM: &str = "exam";
-
 /// A run before it runs.
+///
+/// The tolerance, the sites and the start hold nodes by name, which stays the same when another part grows.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Scenario {
     /// Its name in the gallery, `raft/leader-crash`; empty if it is not from there.
@@ -21,18 +33,24 @@ pub struct Scenario {
     pub prose_zh: Option<Prose>,
     /// The protocol's name in the catalogue.
     pub protocol: String,
+    /// The script or the program, if the protocol is somebody's own.
+    pub code: Code,
     /// Decides every draw.
     pub seed: u64,
     /// When the run ends; a page can play on.
     pub until: Time,
     /// How much simulated time passes in a second of watching, at normal speed.
     pub pace: Span,
+    /// The picture that it opens on, if that is not the protocol's usual one.
+    pub picture: Option<PictureKind>,
+    /// What it says besides its run, if it is a drawn diagram.
+    pub drawing: Annotations,
     /// How many nodes play each part; parts that are not named have their usual number.
     pub nodes: BTreeMap<String, u16>,
-    /// The protocol's own settings, those that differ from its defaults. Some keys are no settings: they hold
-    /// [`Scenario::tolerates`], [`Scenario::sites`], [`Scenario::picture`] and a given start. [`Scenario::settings`] leaves
-    /// them out.
+    /// The protocol's own settings, those that differ from its defaults.
     pub config: BTreeMap<String, Tree>,
+    /// The state that the nodes start from.
+    pub start: GivenStart,
     /// The bugs that are switched on.
     pub bugs: Vec<String>,
     /// Who has a link to whom.
@@ -43,10 +61,14 @@ pub struct Scenario {
     pub timing: Timing,
     /// Links that behave otherwise, by direction.
     pub special: Vec<(NodeId, NodeId, Link)>,
+    /// Which nodes are at which site. [`Scenario::site_plan`] gives it by the nodes' numbers.
+    pub sites: SitePlan<String>,
     /// How long every disk takes to make a write durable...
     pub disk: Span,
     /// ...and whether it says so before it is.
     pub disk_lies: bool,
+    /// The faults that the protocol is meant to survive. [`Scenario::tolerates`] gives it by the nodes' numbers.
+    pub tolerance: Tolerance<Vec<String>>,
     /// What happens at which moment.
     pub timeline: Vec<Planned<Tree>>,
     /// Client operations that are generated.
@@ -63,18 +85,24 @@ impl Scenario {
             prose: Prose::default(),
             prose_zh: None,
             protocol: protocol.to_owned(),
+            code: Code::blank(protocol),
             seed: 1,
             until: Time::ZERO + Span::secs(3),
             pace: Span::millis(50),
+            picture: None,
+            drawing: Annotations::default(),
             nodes: BTreeMap::new(),
             config: BTreeMap::new(),
+            start: GivenStart::default(),
             bugs: Vec::new(),
             topology: Topology::default(),
             link: Link::default(),
             timing: Timing::default(),
             special: Vec::new(),
+            sites: SitePlan::default(),
             disk: Span::ZERO,
             disk_lies: false,
+            tolerance: Tolerance::default(),
             timeline: Vec::new(),
             workload: Vec::new(),
             expect: Vec::new(),
@@ -83,23 +111,86 @@ impl Scenario {
 
     /// The script that the nodes run, if somebody has written the protocol.
     pub fn script(&self) -> Option<&str> {
-        self.text_of(SCRIPT)
+        if let Code::Script { text, .. } = &self.code { text.as_deref() } else { None }
     }
     /// The script that judges the other one, if this is an exercise.
     pub fn exam(&self) -> Option<&str> {
-        self.text_of(EXAM)
+        if let Code::Script { exam, .. } = &self.code { exam.as_deref() } else { None }
     }
-    fn text_of(&self, setting: &str) -> Option<&str> {
-        match self.config.get(setting) {
-            Some(Tree::Text(text)) if self.protocol == SCRIPT => Some(text),
-            _ => None,
-        }
+    /// The program that the nodes run, if this is a program's test.
+    pub fn program(&self) -> Option<&Program> {
+        if let Code::Program(program) = &self.code { Some(program) } else { None }
     }
-    /// The same for another script.
+    /// The same for another script. A scenario of another protocol cannot be opened with one.
     #[must_use]
     pub fn with_script(mut self, script: &str) -> Scenario {
-        self.config.insert(SCRIPT.to_owned(), Tree::Text(script.to_owned()));
+        match &mut self.code {
+            Code::Script { text, .. } => *text = Some(script.to_owned()),
+            // The protocol refuses it, as it does any unknown setting.
+            Code::BuiltIn | Code::Program(_) => drop(self.config.insert(SCRIPT.into(), Tree::Text(script.into()))),
+        }
         self
+    }
+    /// The same with another exam, or with none. Only a script has one.
+    #[must_use]
+    pub fn with_exam(mut self, other: Option<String>) -> Scenario {
+        if let Code::Script { exam, .. } = &mut self.code {
+            *exam = other;
+        }
+        self
+    }
+
+    /// The description of its protocol. A script has its own kinds of nodes, unless it has a mistake.
+    pub(crate) fn about(&self) -> Option<&'static About> {
+        catalogue::about_with(&self.protocol, self.script())
+    }
+
+    /// What its protocol reads as its `Config`: the settings, and what it needs of the code.
+    pub(crate) fn protocol_config(&self) -> Value {
+        let mut config = Value::from(Tree::Map(self.config.clone()));
+        match &self.code {
+            Code::BuiltIn => {}
+            Code::Script { text, exam } => {
+                for (key, script) in [("script", text), ("exam", exam)] {
+                    if let Some(script) = script {
+                        config[key] = json!(script);
+                    }
+                }
+            }
+            Code::Program(Program { name, digest, source: _, imports: _, files, lab }) => {
+                if !name.is_empty() {
+                    config["program"] = json!(name);
+                }
+                if digest.is_some() {
+                    config["digest"] = json!(digest);
+                }
+                config["files"] = json!(files.by_path);
+                config["lab"] = json!(lab.is_some());
+            }
+        }
+        config
+    }
+
+    /// The same with the code, settings, start, sites, tolerance, picture and drawing of another scenario of its protocol.
+    #[must_use]
+    pub fn configured_like(self, other: &Scenario) -> Scenario {
+        Scenario {
+            code: other.code.clone(),
+            picture: other.picture,
+            drawing: other.drawing.clone(),
+            config: other.config.clone(),
+            start: other.start.clone(),
+            sites: other.sites.clone(),
+            tolerance: other.tolerance.clone(),
+            ..self
+        }
+    }
+
+    /// Whether [`Scenario::configured_like`] would change nothing.
+    pub fn is_configured_like(&self, other: &Scenario) -> bool {
+        (&self.code, &self.config, &self.start) == (&other.code, &other.config, &other.start)
+            && (&self.sites, &self.tolerance) == (&other.sites, &other.tolerance)
+            && (self.picture, &self.drawing) == (other.picture, &other.drawing)
     }
 
     /// The same with what people did in it as part of its timeline. It goes on until all of that has happened.

@@ -25,7 +25,7 @@ pub fn total(about: &About, scenario: &Scenario) -> u32 {
 
 /// How many nodes a scenario has; none if there is no such protocol.
 pub fn size(scenario: &Scenario) -> usize {
-    catalogue::about_with(&scenario.protocol, &scenario.config).map_or(0, |about| total(about, scenario) as usize)
+    scenario.about().map_or(0, |about| total(about, scenario) as usize)
 }
 
 /// Those who ask, as a rule: the clients, or where there is no such part, the first part. In a script, the nodes that
@@ -77,7 +77,7 @@ pub fn request_name(op: &Tree) -> &str {
 
 /// The scenario's script, if its nodes are not all alike.
 fn with_kinds(about: &About, scenario: &Scenario) -> Option<Arc<Design>> {
-    (about.parts.len() > 1).then(|| catalogue::design(&scenario.protocol, &scenario.config))?
+    (about.parts.len() > 1).then(|| catalogue::design(&scenario.protocol, scenario.script()))?
 }
 
 /// The nodes of some parts, which are chosen by their numbers.

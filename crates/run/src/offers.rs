@@ -193,7 +193,7 @@ impl Offers {
     fn examples(&self, session: &dyn Session, op: &OpForm, field: &Field) -> Vec<String> {
         let scenario = session.scenario();
         // "Count up" must add the 1 of its description, whatever a scenario counts.
-        if field.kind == FieldKind::Number && catalogue::design(&scenario.protocol, &scenario.config).is_none() {
+        if field.kind == FieldKind::Number && catalogue::design(&scenario.protocol, scenario.script()).is_none() {
             return Vec::new();
         }
         let first = self.first_scenario.get_or_init(|| gallery::of(session.about()).next()?.scenario().ok());

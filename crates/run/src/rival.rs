@@ -2,6 +2,7 @@
 
 use crate::check::check_interventions;
 use crate::edit::{Moved, carry_over};
+use crate::model::{Code, GivenStart};
 use crate::{Scenario, Session, Tree, faults, names};
 use netsplit_protocols::About;
 use netsplit_sim::{Intervention, Target};
@@ -24,7 +25,10 @@ impl Rival {
         let mut next = Scenario {
             protocol: about.name.to_owned(),
             nodes: BTreeMap::new(),
+            code: Code::blank(about.name),
+            picture: None,
             config: BTreeMap::new(),
+            start: GivenStart::default(),
             bugs: Vec::new(),
             expect: Vec::new(),
             ..own.clone()

@@ -11,7 +11,7 @@ use crate::problem::Problem;
 use crate::session::{
     Cursor, MailNow, NodeNow, OpNow, Outcome, Progress, Recorded, Refusal, Session, StateNow, TimerNow,
 };
-use crate::start_table::has_start;
+use crate::start_table::{given, has_start, start_of};
 use crate::state::tree;
 use crate::tree::Tree;
 use crate::verdicts::{Judged, StoreHistory, as_judged, is_store};
@@ -69,7 +69,7 @@ impl Run {
         let cast = names::cast(&scenario, about);
         let names = names::names(about, &scenario);
         let Begun { mut recording, promise } = play(&scenario, (protocol, about), &names, &cast, hashing)?;
-        let sites = scenario.sites();
+        let sites = scenario.site_plan();
         if !sites.groups.is_empty() {
             recording.set_sites(&sites.build());
         }
@@ -193,7 +193,8 @@ pub(crate) fn locals(
     let names = names::names(about, scenario);
     let outset = Outset {
         seed: Seed(scenario.seed),
-        settings: cast::settings(scenario, &names),
+        settings: scenario.protocol_config(),
+        start: given(scenario, start_of(scenario)),
         bugs: cast::bugs(&scenario.bugs, about),
         cast: &names::cast(scenario, about),
         topology: scenario.topology.clone(),
@@ -224,7 +225,8 @@ fn play(
     let plan = Plan { scenario, names, arguments: &arguments };
     let outset = Outset {
         seed: Seed(scenario.seed),
-        settings: cast::settings(scenario, names),
+        settings: scenario.protocol_config(),
+        start: given(scenario, start_of(scenario)),
         bugs: cast::bugs(&scenario.bugs, about),
         cast,
         topology: scenario.topology.clone(),
@@ -257,7 +259,7 @@ fn refused(
     blame: impl FnOnce(Misunderstood) -> Unplayable,
 ) -> Unplayable {
     match obstacle {
-        Obstacle::Unreadable(error) => cast::blame(&scenario.settings(), &error, protocol.refuses),
+        Obstacle::Unreadable(error) => cast::blame(&scenario.config, &error, protocol.refuses),
         Obstacle::Impossible(it) => {
             let setting = it.setting;
             Unplayable::new(Problem::Impossible(it)).within(setting).within("config")

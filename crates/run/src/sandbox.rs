@@ -5,10 +5,10 @@
 
 mod setup;
 
+use crate::drawing::Annotations;
 use crate::drawing::is_textbook;
 use crate::file;
 use crate::model::{Prose, Scenario};
-use crate::reserved::{DRAWING, PICTURE};
 use crate::session::{Progress, Session};
 use crate::start_table::has_start;
 use crate::tree::Tree;
@@ -75,6 +75,7 @@ pub(crate) fn sandbox_of(first: Scenario, about: &About) -> Scenario {
         let changes = file::parse(&text).expect("a test opens every sandbox");
         sandbox.nodes.extend(changes.nodes);
         sandbox.config.extend(changes.config);
+        sandbox.picture = changes.picture.or(sandbox.picture);
         sandbox.timeline = changes.timeline;
     }
     sandbox
@@ -90,8 +91,8 @@ pub fn sandbox_like(mut model: Scenario, about: &About) -> Scenario {
     );
     if is_textbook(&model) {
         // The names and the exercise go with the events.
-        model.config.remove(DRAWING);
-        model.config.insert(PICTURE.to_owned(), Tree::Text(PictureKind::Diagram.name().to_owned()));
+        model.drawing = Annotations::default();
+        model.picture = Some(PictureKind::Diagram);
         watch = told!(
             "Draw the diagram as you would on paper. The protocol runs on what you draw, and computes the numbers.",
             "像在纸上一样画出时空图。协议会按你画的图运行，并算出各个数字。"

@@ -4,10 +4,10 @@
 use crate::capabilities::Capabilities;
 use crate::catalogue::{self, SCRIPT};
 use crate::check::{Unplayable, check, check_interventions};
-use crate::model::{Scenario, Workload};
+use crate::exam;
+use crate::model::{Code, Scenario, Workload};
 use crate::problem::Problem;
 use crate::session::{Recorded, Session};
-use crate::{exam, reserved};
 use netsplit_histories::transactions::Isolation;
 use netsplit_histories::verdict::Level;
 use netsplit_protocols::any::AnyWorld;
@@ -21,13 +21,14 @@ pub use script::{ABOUT, Design, PRINTED, Setting, SourceLine, line_of_mistake};
 
 /// The script that a scenario runs: its own, or that of an entry of the catalogue. Nothing if it has a mistake.
 pub fn design(scenario: &Scenario) -> Option<Arc<Design>> {
-    catalogue::design(&scenario.protocol, &scenario.config)
+    catalogue::design(&scenario.protocol, scenario.script())
 }
 
 /// The same run with the script in the scenario, if its protocol is an entry of the catalogue that is written as one.
 pub fn editable(scenario: &Scenario) -> Option<Scenario> {
     let system = script::systems::find(&scenario.protocol)?;
-    Some(Scenario { name: String::new(), protocol: SCRIPT.to_owned(), ..scenario.clone() }.with_script(system.script))
+    let code = Code::Script { text: Some(system.script.to_owned()), exam: None };
+    Some(Scenario { name: String::new(), protocol: SCRIPT.to_owned(), code, ..scenario.clone() })
 }
 
 /// The kinds of faults at each level of a scenario's exam. None if it has no exam, or one with a mistake.
@@ -139,9 +140,7 @@ pub fn with_other_script(scenario: &Scenario, script: &str) -> Result<Scenario, 
     if let Some(design) = design(&whole) {
         whole.nodes.retain(|part, _| design.kinds().any(|kind| kind == part));
         whole.bugs.retain(|name| design.bugs().any(|bug| bug == name));
-        let is_setting = |name: &str| design.settings.iter().any(|setting| setting.name == name);
-        let stays = |name: &str| [SCRIPT, "exam"].contains(&name) || reserved::KEYS.contains(&name);
-        whole.config.retain(|name, _| stays(name) || is_setting(name));
+        whole.config.retain(|name, _| design.settings.iter().any(|setting| setting.name == name));
         whole = crate::start_table::fitted(whole);
     }
     let bare = Scenario { timeline: Vec::new(), workload: Vec::new(), expect: Vec::new(), ..whole.clone() };

@@ -1,12 +1,10 @@
 //! A scenario's sites: the keys `sites`, `site-latency` and `site-pairs` of its `[network]`.
 
-use crate::model::Scenario;
 use crate::problem::Problem;
-use crate::reserved::SITES;
-use crate::tree::Tree;
 use netsplit_protocols::{Impossible, Words, words};
 use netsplit_sim::{NodeId, Sites, Span};
 use netsplit_text::CollectMap;
+use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most sites that a scenario can have.
@@ -14,92 +12,64 @@ pub const MOST_SITES: usize = 64;
 /// The latency between two sites if a scenario does not say.
 pub const USUAL_LATENCY: Span = Span::millis(30);
 
-/// Which nodes are at which site, and how far the sites are from each other.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct SitePlan {
+/// Which nodes are at which site, and how far the sites are from each other. A scenario keeps each `Node` as a name.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct SitePlan<Node = NodeId> {
     /// The nodes of each site. A node that is at none is near to all.
-    pub groups: Vec<Vec<NodeId>>,
+    pub groups: Vec<Vec<Node>>,
     /// How much longer a message takes from one site to another.
     pub latency: Span,
     /// The same for single pairs of sites, which are counted from 0, the lower one first.
+    #[serde(with = "as_list")]
     pub pairs: BTreeMap<(u16, u16), Span>,
 }
 
-impl Default for SitePlan {
-    fn default() -> SitePlan {
+/// Workers get scenarios as JSON, whose keys cannot be pairs.
+mod as_list {
+    use super::{BTreeMap, CollectMap, Deserialize, Span};
+    use serde::{Deserializer, Serializer};
+
+    type Pairs = BTreeMap<(u16, u16), Span>;
+
+    pub fn serialize<S: Serializer>(pairs: &Pairs, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_seq(pairs)
+    }
+
+    pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Pairs, D::Error> {
+        Ok(Vec::<((u16, u16), Span)>::deserialize(deserializer)?.collect_map())
+    }
+}
+
+impl<Node> Default for SitePlan<Node> {
+    fn default() -> SitePlan<Node> {
         SitePlan { groups: Vec::new(), latency: USUAL_LATENCY, pairs: BTreeMap::new() }
     }
 }
 
+impl<Node> SitePlan<Node> {
+    /// The same latencies between other groups. Without a group, there are none.
+    pub(crate) fn with_groups<Other>(&self, groups: Vec<Vec<Other>>) -> SitePlan<Other> {
+        if groups.is_empty() {
+            return SitePlan::default();
+        }
+        SitePlan { groups, latency: self.latency, pairs: self.pairs.clone() }
+    }
+}
+
 impl SitePlan {
+    /// Whether there are not too many sites, each node is at one at most, and each pair is of two of them.
+    pub(crate) fn is_possible(&self) -> bool {
+        let mut seen = BTreeSet::new();
+        self.groups.len() <= MOST_SITES
+            && self.groups.iter().flatten().all(|node| seen.insert(*node))
+            && self.pairs.keys().all(|(a, b)| a != b && usize::from(*a.max(b)) < self.groups.len())
+    }
+
     /// The sites as the engine takes them.
     pub fn build(&self) -> Sites {
         let sites = Sites::new(&self.groups, self.latency);
         self.pairs.iter().fold(sites, |sites, ((a, b), latency)| sites.with_pair(*a, *b, *latency))
     }
-}
-
-impl Scenario {
-    /// Its sites; no groups if it has none. Names of nodes that it does not have are ignored.
-    pub fn sites(&self) -> SitePlan {
-        read(self).unwrap_or_default()
-    }
-
-    /// The same scenario with other sites.
-    #[must_use]
-    pub fn with_sites(mut self, plan: &SitePlan) -> Scenario {
-        self.reserve(SITES, table(plan, &self));
-        self
-    }
-}
-
-/// The keys and values, in the order in which a file has them.
-pub(crate) fn table(plan: &SitePlan, scenario: &Scenario) -> Vec<(&'static str, Tree)> {
-    if plan.groups.is_empty() {
-        return Vec::new();
-    }
-    let pair = |((a, b), latency): (&(u16, u16), &Span)| {
-        (format!("{}-{}", u32::from(*a) + 1, u32::from(*b) + 1), Tree::Text(latency.exact()))
-    };
-    let mut table = vec![
-        ("sites", Tree::List(plan.groups.iter().map(|group| scenario.named(group)).collect())),
-        ("site-latency", Tree::Text(plan.latency.exact())),
-    ];
-    table
-        .extend((!plan.pairs.is_empty()).then(|| ("site-pairs", Tree::Map(plan.pairs.iter().map(pair).collect_map()))));
-    table
-}
-
-/// Reads the reserved table. A file's reader has said more exactly what is wrong with it; a link can hold anything.
-pub(crate) fn read(scenario: &Scenario) -> Result<SitePlan, Problem> {
-    match scenario.config.get(SITES) {
-        None => Ok(SitePlan::default()),
-        Some(table) => plan(table, scenario).ok_or_else(|| problem(NO_GROUPS, &[])),
-    }
-}
-
-fn plan(table: &Tree, scenario: &Scenario) -> Option<SitePlan> {
-    let Tree::Map(fields) = table else { return None };
-    let span = |value: &Tree| match value {
-        Tree::Text(text) => text.parse().ok(),
-        _ => None,
-    };
-    let Tree::List(groups) = fields.get("sites")? else { return None };
-    if groups.len() > MOST_SITES {
-        return None;
-    }
-    let groups: Vec<_> = groups.iter().map(|group| scenario.nodes_in(group)).collect::<Option<_>>()?;
-    let pairs = match fields.get("site-pairs") {
-        None => BTreeMap::new(),
-        Some(Tree::Map(pairs)) => {
-            pairs.iter().map(|(key, value)| Some((pair(key, groups.len())?, span(value)?))).collect::<Option<_>>()?
-        }
-        Some(_) => return None,
-    };
-    let latency = span(fields.get("site-latency")?)?;
-    let mut seen = BTreeSet::new();
-    let is_each_once = groups.iter().flatten().all(|node| seen.insert(*node));
-    is_each_once.then_some(SitePlan { groups, latency, pairs })
 }
 
 /// The two sites that a key such as `1-3` names, if there are so many.

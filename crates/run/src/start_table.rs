@@ -4,16 +4,14 @@
 //! A protocol's `start.rs` describes its table and makes disks from it, with
 //! `crates/protocols/common/src/start.rs`.
 
-use crate::model::Scenario;
+use crate::model::{GivenStart, Scenario};
+use crate::names;
 use crate::problem::Problem;
-use crate::reserved::{PICTURE, START};
-use crate::tree::Tree;
-use crate::{catalogue, names};
-use netsplit_protocols::start::{Review, Unfit};
+use netsplit_protocols::start::{Given, Review, Unfit};
 use netsplit_protocols::{About, Cast};
 use netsplit_protocols::{DiagramKind, Notation};
 use netsplit_sim::{Bilingual, NodeId, told};
-use std::collections::BTreeMap;
+use serde_json::Value;
 
 pub use netsplit_protocols::start::{Column, Form, StartTable, Varied, WrongCell};
 
@@ -24,7 +22,7 @@ pub const LONGEST_CELL: usize = 400;
 
 /// Whether the scenario's nodes start from a given state.
 pub fn has_start(scenario: &Scenario) -> bool {
-    scenario.config.contains_key(START)
+    !scenario.start.is_empty()
 }
 
 /// The scenario's table. It is empty if the scenario has none, or has not passed its check.
@@ -35,25 +33,23 @@ pub fn start_of(scenario: &Scenario) -> StartTable {
 /// The same scenario with another table.
 pub fn with_start(mut scenario: Scenario, table: &StartTable) -> Scenario {
     let names = names_of(&scenario);
-    let mut rows = BTreeMap::new();
+    let mut start = GivenStart::default();
     for (node, column, text) in table.cells().filter(|(.., text)| !text.trim().is_empty()) {
-        let (column, text) = (column.to_owned(), Tree::Text(text.trim().to_owned()));
-        let Some(node) = node else {
-            rows.insert(column, text);
-            continue;
+        let cells = match node.map(|node| names.get(node.index())) {
+            None => &mut start.shared,
+            Some(Some(name)) => start.rows.entry(name.clone()).or_default(),
+            Some(None) => continue,
         };
-        // By name, which stays the same when another part grows.
-        if let Some(name) = names.get(node.index())
-            && let Tree::Map(row) = rows.entry(name.clone()).or_insert_with(|| Tree::Map(BTreeMap::new()))
-        {
-            row.insert(column, text);
-        }
+        cells.insert(column.to_owned(), text.trim().to_owned());
     }
-    scenario.config.remove(START);
-    if !rows.is_empty() {
-        scenario.config.insert(START.to_owned(), Tree::Map(rows));
-    }
+    scenario.start = start;
     scenario
+}
+
+/// A table as the protocol gets it.
+pub(crate) fn given(scenario: &Scenario, table: StartTable) -> Given {
+    let names = if table.is_empty() { Vec::new() } else { names_of(scenario) };
+    Given { table, names }
 }
 
 /// The scenario after a person has edited its table: on the picture that shows the start.
@@ -71,7 +67,7 @@ pub fn edited(scenario: &Scenario, typed: &StartTable) -> Result<Scenario, Wrong
     }
     let mut scenario = with_start(scenario.clone(), &table);
     if let Some(picture) = form.picture.filter(|_| has_start(&scenario)) {
-        scenario.config.insert(PICTURE.to_owned(), Tree::Text(picture.name().to_owned()));
+        scenario.picture = Some(picture);
     }
     Ok(scenario)
 }
@@ -81,7 +77,7 @@ pub fn edited(scenario: &Scenario, typed: &StartTable) -> Result<Scenario, Wrong
 ///
 /// An exam's table has a cell for each entry of a log. So if the fields do not fit the columns, each line is one cell.
 pub fn paste(scenario: &Scenario, table: &mut StartTable, (first, column): (NodeId, &str), text: &str) -> usize {
-    let Some(about) = about(scenario) else { return 0 };
+    let Some(about) = scenario.about() else { return 0 };
     let (form, names, cast) = (form(scenario), names_of(scenario), names::cast(scenario, about));
     let columns: Vec<&Column> = form.columns.iter().skip_while(|it| it.name != column).collect();
     let has_cell = |node: &usize| columns.first().is_some_and(|it| it.parts.contains(&cast.parts[*node]));
@@ -186,45 +182,45 @@ pub(crate) fn check(scenario: &Scenario) -> Result<(), TableError> {
     Err(TableError { why, keys: std::iter::once(column).chain(row).collect() })
 }
 
-/// A link can hold anything.
+/// What is said about an entry that should be a node's row, and is none.
+pub(crate) fn no_row() -> Bilingual {
+    told!(
+        "write a row for each node, such as n1 = {{ log = \"1 1 2\" }}",
+        "请为每个节点写一行，例如 n1 = {{ log = \"1 1 2\" }}"
+    )
+}
+
+/// A link can hold any names.
 fn read(scenario: &Scenario) -> Result<StartTable, TableError> {
-    let malformed = |row: Option<&str>| {
-        TableError::at(
-            row,
-            told!(
-                "write a row for each node, such as n1 = {{ log = \"1 1 2\" }}",
-                "请为每个节点写一行，例如 n1 = {{ log = \"1 1 2\" }}"
-            ),
-        )
-    };
     let mut table = StartTable::default();
-    let Some(stored) = scenario.config.get(START) else { return Ok(table) };
-    let (Tree::Map(rows), Some(about)) = (stored, about(scenario)) else { return Err(malformed(None)) };
-    for (name, row) in rows {
-        match (row, names::find(about, scenario, name)) {
-            (Tree::Text(text), None) => table.set(None, name, text),
-            (Tree::Map(cells), Some(node)) => {
-                for (column, cell) in cells {
-                    let Tree::Text(text) = cell else { return Err(malformed(None)) };
-                    table.set(Some(node), column, text);
-                }
-            }
-            (Tree::Map(_), None) => {
-                return Err(TableError::at(Some(name), told!("there is no node {name}", "没有节点 {name}")));
-            }
-            _ => return Err(malformed(Some(name))),
+    if !has_start(scenario) {
+        return Ok(table);
+    }
+    let Some(about) = scenario.about() else { return Err(TableError::at(None, no_row())) };
+    for (column, text) in &scenario.start.shared {
+        if names::find(about, scenario, column).is_some() {
+            return Err(TableError::at(Some(column), no_row()));
+        }
+        table.set(None, column, text);
+    }
+    for (name, row) in &scenario.start.rows {
+        let Some(node) = names::find(about, scenario, name) else {
+            return Err(TableError::at(Some(name), told!("there is no node {name}", "没有节点 {name}")));
+        };
+        for (column, text) in row {
+            table.set(Some(node), column, text);
         }
     }
     Ok(table)
 }
 
 fn review(scenario: &Scenario, table: &StartTable) -> Review {
-    let Some(about) = about(scenario) else { return Review::default() };
+    let Some(about) = scenario.about() else { return Review::default() };
     let cast = names::cast(scenario, about);
     let ask = |table: &StartTable| {
-        let settings = scenario.settings().into_iter().map(|(name, value)| (name, value.into()));
-        let start = (!table.is_empty()).then(|| (START.to_owned(), table.as_setting(&names::names(about, scenario))));
-        netsplit_protocols::catalogue::review(&scenario.protocol, settings.chain(start).collect(), &cast)
+        let given = given(scenario, table.clone());
+        let Value::Object(config) = scenario.protocol_config() else { return Review::default() };
+        netsplit_protocols::catalogue::review(&scenario.protocol, config, &given, &cast)
     };
     let blank = ask(&StartTable::default());
     // A protocol reads only its own columns, and its errors quote the cells.
@@ -273,10 +269,6 @@ pub(crate) fn problem(why: Bilingual) -> Problem {
     Problem::Impossible(Unfit::Cell(WrongCell { node: None, column: String::new(), why }).into())
 }
 
-fn about(scenario: &Scenario) -> Option<&'static About> {
-    catalogue::about_with(&scenario.protocol, &scenario.config)
-}
-
 fn names_of(scenario: &Scenario) -> Vec<String> {
-    about(scenario).map(|about| names::names(about, scenario)).unwrap_or_default()
+    scenario.about().map(|about| names::names(about, scenario)).unwrap_or_default()
 }

@@ -1,30 +1,25 @@
 //! What a scenario says that its protocol tolerates: the `[tolerates]` table. Searches add no fault beyond it. A run
 //! never reads it.
-//!
-//! It is kept under a key of `reserved.rs`, so links carry it without another format.
 
 use crate::fault_budget::{FaultBudget, FaultKind};
-use crate::model::Scenario;
-use crate::names::request_name;
 use crate::problem::Problem;
-use crate::tree::Tree;
 use netsplit_protocols::{Impossible, Words, words};
 use netsplit_sim::{Latency, Link, Localise, NodeId, Ratio, Span};
-use netsplit_text::CollectMap;
+use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The table's name in a file, and its key in [`Scenario::config`].
-pub const TOLERATES: &str = crate::reserved::TOLERATES;
+/// The table's name in a file.
+pub const TOLERATES: &str = "tolerates";
 
-/// The faults that a protocol is meant to survive. The default states nothing.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Tolerance {
+/// The faults that a protocol is meant to survive. The default states nothing. A scenario keeps the `Nodes` as names.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct Tolerance<Nodes = BTreeSet<NodeId>> {
     /// The kinds of faults that a search may add, and how many of each in the whole of a run.
     pub faults: Option<FaultBudget>,
     /// At most so many nodes are crashed or paused at the same time.
     pub down: Option<u16>,
     /// The nodes that never fail. Their links and messages still may.
-    pub reliable: BTreeSet<NodeId>,
+    pub reliable: Nodes,
     /// No message that arrives takes longer.
     pub delay: Option<Span>,
     /// No message overtakes another on its link.
@@ -35,6 +30,14 @@ pub struct Tolerance {
     pub offset: Option<Span>,
     /// The least time between two requests of a name, at whichever nodes.
     pub requests: BTreeMap<String, Span>,
+}
+
+impl<Nodes> Tolerance<Nodes> {
+    /// The same with other nodes that never fail.
+    pub(crate) fn with_reliable<Others>(&self, reliable: Others) -> Tolerance<Others> {
+        let Tolerance { faults, down, delay, fifo, drift, offset, .. } = *self;
+        Tolerance { faults, down, reliable, delay, fifo, drift, offset, requests: self.requests.clone() }
+    }
 }
 
 impl Tolerance {
@@ -60,8 +63,8 @@ impl Tolerance {
             .then(|| (self.drift.unwrap_or(0), self.offset.unwrap_or(Span::ZERO)))
     }
     /// The name of a request and the least time between two of them, if that is stated.
-    pub fn interval(&self, op: &Tree) -> Option<(&str, Span)> {
-        self.requests.get_key_value(request_name(op)).map(|(name, interval)| (name.as_str(), *interval))
+    pub fn interval(&self, request: &str) -> Option<(&str, Span)> {
+        self.requests.get_key_value(request).map(|(name, interval)| (name.as_str(), *interval))
     }
     /// Whether even the slowest message of such a link arrives in time.
     pub fn allows_link(&self, link: &Link) -> bool {
@@ -96,73 +99,6 @@ pub fn slowest(link: &Link) -> Option<Span> {
     Some(if link.reorder == Ratio::ZERO { latency } else { latency.scale(5, 1) })
 }
 
-impl Scenario {
-    /// What the scenario says that its protocol tolerates. Names of nodes that it does not have are ignored.
-    pub fn tolerates(&self) -> Tolerance {
-        read(self).unwrap_or_default()
-    }
-
-    /// The same scenario with another tolerance. Its run stays the same.
-    #[must_use]
-    pub fn with_tolerance(mut self, tolerance: &Tolerance) -> Scenario {
-        self.reserve(TOLERATES, table(tolerance, &self));
-        self
-    }
-}
-
-/// The keys and values of the table, in the order in which a file has them.
-pub(crate) fn table(tolerance: &Tolerance, scenario: &Scenario) -> Vec<(&'static str, Tree)> {
-    let Tolerance { faults, down, reliable, delay, fifo, drift, offset, requests } = tolerance;
-    let intervals = requests.iter().map(|(name, interval)| (name.clone(), Tree::Text(interval.exact())));
-    let entries = [
-        ("faults", faults.map(|faults| Tree::Text(faults.to_string()))),
-        ("down", down.map(|down| Tree::Int(down.into()))),
-        ("reliable", (!reliable.is_empty()).then(|| scenario.named(reliable))),
-        ("delay", delay.map(|delay| Tree::Text(delay.exact()))),
-        ("fifo", fifo.then_some(Tree::Bool(true))),
-        ("drift", drift.map(|drift| Tree::Text(format!("{drift}ppm")))),
-        ("offset", offset.map(|offset| Tree::Text(offset.exact()))),
-        ("requests", (!requests.is_empty()).then(|| Tree::Map(intervals.collect_map()))),
-    ];
-    entries.into_iter().filter_map(|(key, value)| Some((key, value?))).collect()
-}
-
-/// Reads the table. A file's reader has said more exactly what is wrong with it; a link can hold anything.
-pub(crate) fn read(scenario: &Scenario) -> Result<Tolerance, Problem> {
-    let mut tolerance = Tolerance::default();
-    let fields = match scenario.config.get(TOLERATES) {
-        None => return Ok(tolerance),
-        Some(Tree::Map(fields)) => fields,
-        Some(_) => return Err(malformed()),
-    };
-    for (key, value) in fields {
-        read_entry(&mut tolerance, key, value, scenario)?;
-    }
-    Ok(tolerance)
-}
-
-fn read_entry(tolerance: &mut Tolerance, key: &str, value: &Tree, scenario: &Scenario) -> Result<(), Problem> {
-    match (key, value) {
-        ("faults", Tree::Text(text)) => tolerance.faults = Some(faults(text)?),
-        ("down", Tree::Int(count)) => tolerance.down = Some(u16::try_from(*count).map_err(|_| malformed())?),
-        ("reliable", nodes) => tolerance.reliable.extend(scenario.nodes_in(nodes).ok_or_else(malformed)?),
-        ("delay", Tree::Text(text)) => tolerance.delay = Some(text.parse().map_err(|_| malformed())?),
-        ("fifo", Tree::Bool(fifo)) => tolerance.fifo = *fifo,
-        ("drift", Tree::Text(text)) => {
-            tolerance.drift = Some(text.strip_suffix("ppm").and_then(|ppm| ppm.parse().ok()).ok_or_else(malformed)?);
-        }
-        ("offset", Tree::Text(text)) => tolerance.offset = Some(text.parse().map_err(|_| malformed())?),
-        ("requests", Tree::Map(intervals)) => {
-            for (name, interval) in intervals {
-                let Tree::Text(text) = interval else { return Err(malformed()) };
-                tolerance.requests.insert(name.clone(), text.parse().map_err(|_| malformed())?);
-            }
-        }
-        _ => return Err(malformed()),
-    }
-    Ok(())
-}
-
 /// Reads the value of `faults`.
 pub(crate) fn faults(text: &str) -> Result<FaultBudget, Problem> {
     text.parse::<FaultBudget>().map_err(|error| {
@@ -188,14 +124,4 @@ pub(crate) fn reordering_network() -> Problem {
         "在场景自身的网络上，消息可能乱序：请在 [network] 中也设置 `fifo = true`",
     );
     Problem::Impossible(Impossible::new(TOLERATES, REORDERS))
-}
-
-fn malformed() -> Problem {
-    const FORM: Words = words(
-        "this is not what a protocol tolerates: write a table like \
-         { faults = \"crash=2,lost\", down = 1, reliable = [\"n1\"], delay = \"50ms\" }",
-        "这不是协议容忍范围的写法：请写成表，如 \
-         { faults = \"crash=2,lost\", down = 1, reliable = [\"n1\"], delay = \"50ms\" }",
-    );
-    Problem::Impossible(Impossible::new(TOLERATES, FORM))
 }

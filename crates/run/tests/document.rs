@@ -81,7 +81,7 @@ fn a_form_offers_every_setting_that_the_gallery_uses_with_a_default_that_is_acce
     for about in catalogue::protocols().iter().filter(|about| about.name != catalogue::SCRIPT) {
         let mut usual = Scenario::new(about.name);
         let forms = settings::forms(&usual);
-        for (key, value) in gallery::of(about).flat_map(|entry| entry.scenario().unwrap().settings()) {
+        for (key, value) in gallery::of(about).flat_map(|entry| entry.scenario().unwrap().config) {
             let form = forms.iter().find(|form| form.name == key).unwrap_or_else(|| panic!("{}: {key}", about.name));
             assert!(form.choices.is_empty() || form.choices.contains(&value), "{}: {key}", about.name);
         }

@@ -3,7 +3,7 @@
 
 use netsplit_run::branches::Branches;
 use netsplit_run::by_hand::{make_move, possible_moves};
-use netsplit_run::link::{decode, encode};
+use netsplit_run::link::{Middle, Panels, decode, encode};
 use netsplit_run::{Link, Scenario, Selection, Session, Tree, Verdict, View, file, gallery, open, open_link};
 use netsplit_sim::{Control, EventId, Intervention, NodeId, Span, Target, Time};
 use std::collections::BTreeMap;
@@ -125,8 +125,9 @@ fn disk_lost() -> Link {
 fn with_view() -> Link {
     let view = View {
         selection: Some(Selection::Event(EventId(12))),
-        folded: 5,
+        panels: Panels { is_left_folded: true, middle: Middle::Cluster, ..Panels::default() },
         places: vec![(NodeId(0), 500, 100), (NodeId(3), 250, 900)],
+        ..View::default()
     };
     at(gallery::find("raft/split-vote").unwrap(), Time::ZERO + Span::millis(300), view)
 }

@@ -20,8 +20,8 @@ fn hash(scenario: Scenario) -> u64 {
 fn the_picture_survives_a_link_and_leaves_the_run_as_it_is() {
     for rest in PROTOCOLS {
         let (scenario, plain) = (parse(&format!("picture = 'diagram'\n{rest}")).unwrap(), parse(rest).unwrap());
-        assert_eq!((scenario.picture(), plain.picture()), (Some(PictureKind::Diagram), None));
-        assert_eq!(scenario.settings(), plain.settings());
+        assert_eq!((scenario.picture, plain.picture), (Some(PictureKind::Diagram), None));
+        assert_eq!(scenario.config, plain.config);
 
         let (cursor, view, branches) = (Cursor::default(), View::default(), Branches::default());
         let link = Link { scenario: scenario.clone(), interventions: Vec::new(), cursor, hash: 0, view, branches };

@@ -57,14 +57,14 @@ fn sites_survive_printing_and_links() {
     let (interventions, view, branches) = (Vec::new(), View::default(), Default::default());
     let sent = Link { scenario, interventions, cursor, hash, view, branches };
     let opened = open_link(&link::decode(&link::encode(&sent).unwrap()).unwrap()).unwrap();
-    assert_eq!((opened.session.hash(), opened.session.scenario().sites().groups.len()), (hash, 3));
+    assert_eq!((opened.session.hash(), opened.session.scenario().site_plan().groups.len()), (hash, 3));
 }
 
 #[test]
 fn every_protocol_can_have_sites() {
     for about in catalogue::protocols() {
         let Some(Ok(scenario)) = about.scenarios.first().map(|(_, text)| file::parse(text)) else { continue };
-        let mut plan = scenario.sites();
+        let mut plan = scenario.site_plan();
         plan.groups = (0..names::size(&scenario).min(8) as u16).map(|node| vec![NodeId(node)]).collect();
         let hash = |scenario: Scenario| {
             let mut session = open(scenario).unwrap();
@@ -78,7 +78,7 @@ fn every_protocol_can_have_sites() {
 #[test]
 fn a_node_keeps_its_site_when_another_is_removed() {
     let edited = edit(&file::parse(THREE).unwrap(), &Change::Remove(NodeId(0))).unwrap().scenario;
-    assert_eq!(edited.sites().groups, [[NodeId(0)], [NodeId(1)], [NodeId(2)]]);
+    assert_eq!(edited.site_plan().groups, [[NodeId(0)], [NodeId(1)], [NodeId(2)]]);
 }
 
 #[test]
@@ -101,7 +101,9 @@ fn a_mistake_is_told_with_its_place() {
     }
     let mut forged = Scenario::new("raft");
     forged.config.insert("network.sites".to_owned(), Tree::Int(3));
-    assert!(open(forged).err().unwrap().to_string().contains("network.sites: "));
+    let (cursor, view, branches) = Default::default();
+    let forged = Link { scenario: forged, interventions: Vec::new(), cursor, hash: 0, view, branches };
+    assert!(link::decode(&link::encode_unchecked(&forged)).unwrap_err().to_string().contains("network.sites: "));
 }
 
 #[test]

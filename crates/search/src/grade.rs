@@ -73,14 +73,14 @@ impl Exercise {
     /// the exam of an earlier release, so has the result.
     pub fn namesake(&self) -> Option<Exercise> {
         match self.newer_version() {
-            Some(newer) => Exercise::new(exam::with_exam(newer.scenario, exam::as_written(&self.scenario))),
+            Some(newer) => Exercise::new(newer.scenario.with_exam(Some(exam::as_written(&self.scenario)))),
             None => self.in_gallery(),
         }
     }
 
     /// The gallery's exercise, if this one has the exam that an earlier release had for it.
     pub fn newer_version(&self) -> Option<Exercise> {
-        self.in_gallery().filter(|current| exam::is_earlier(&current.scenario.name, &self.scenario))
+        self.in_gallery().filter(|current| netsplit_run::is_earlier_exam(&current.scenario.name, &self.scenario))
     }
 
     fn in_gallery(&self) -> Option<Exercise> {
@@ -95,8 +95,7 @@ impl Exercise {
     /// How it differs from another. The script, the seed, the pace and what people read do not count.
     pub fn difference(&self, other: &Exercise) -> Option<Difference> {
         let around = |it: &Exercise| {
-            let mut scenario = it.scenario.clone().with_script("");
-            scenario.config.remove("exam");
+            let scenario = it.scenario.clone().with_script("").with_exam(None);
             let pace = self.scenario.pace;
             Scenario { name: String::new(), prose: Prose::default(), prose_zh: None, seed: 0, pace, ..scenario }
         };

@@ -33,7 +33,7 @@ pub fn original(scenario: &Scenario) -> Option<Scenario> {
     } else {
         let calm = base(catalogue::about(&scenario.protocol)?);
         // Settings may choose another algorithm, whose rules the calm scenario would never run.
-        named.filter(|it| it.settings() != calm.settings() && keeps_promises(it)).unwrap_or(calm)
+        named.filter(|it| (&it.config, &it.code) != (&calm.config, &calm.code) && keeps_promises(it)).unwrap_or(calm)
     };
     Some(Scenario { name: chosen.name.clone(), expect: Vec::new(), ..editable(&chosen)? })
 }

@@ -13,7 +13,7 @@ mod thumbnails;
 use super::browser;
 use super::state::State;
 use super::state::lessons::theory::Theory;
-use super::state::shell::ui::{Dialog, Middle};
+use super::state::shell::ui::Dialog;
 pub(crate) use anchored::{INBOXES, REASONS};
 use compared_diagram::ComparedDiagram;
 use netsplit_analysis::compare::Side;
@@ -21,6 +21,7 @@ use netsplit_draw::{
     ClusterView, Glance, Kind, Language, Lit, MeasuresView, Now, OperationsView, Palette, Showing, SpaceTimeView,
     Surface, Thing, TimelineView,
 };
+use netsplit_run::link::Middle;
 use netsplit_run::{Cursor, Selection, Session, View};
 use netsplit_sim::{NodeId, Time};
 use netsplit_teaching::lesson::Lesson;
@@ -155,7 +156,7 @@ impl Stage {
     }
     /// What links say of the drawings.
     pub fn view(&self) -> View {
-        View { selection: None, folded: 0, places: self.cluster.places() }
+        View { places: self.cluster.places(), ..View::default() }
     }
     /// Puts nodes where people had dragged them to.
     pub fn set_places(&mut self, places: &[(NodeId, u16, u16)]) {

@@ -37,6 +37,7 @@ use netsplit_exchange::Sequence;
 use netsplit_protocols::picture::PictureKind;
 use netsplit_run::Selection;
 use netsplit_run::drawing::{is_drawing, is_exercise};
+use netsplit_run::link::{Diagram, Middle};
 use netsplit_sim::{EventId, NodeId, Time};
 use netsplit_teaching::address::{Address, SitePath};
 use netsplit_teaching::changed_rule;
@@ -53,7 +54,7 @@ use searches::opened_find::OpenedFind;
 use searches::retest::RetestState;
 use searches::told_find::FindSearch;
 use shell::settings;
-use shell::ui::{Detail, Diagram, Inspector, Middle, Place, Small, Text, Ui};
+use shell::ui::{Detail, Inspector, Place, Small, Text, Ui};
 
 /// The run and the page around it.
 pub(crate) struct State {

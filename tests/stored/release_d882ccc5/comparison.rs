@@ -13,8 +13,7 @@ fn decoded() -> Link {
 fn its_comparison_keeps_its_branches() {
     let link = decoded();
     assert_eq!(link.branches.current(), 2);
-    // The page reads the compared branch from bit 16 on, counted from 1.
-    assert_eq!(link.view.folded, 2 << 16);
+    assert_eq!(link.view.compared, Some(1));
 
     let [calm, leader, follower] = link.branches.all() else { panic!("{:?}", link.branches) };
     assert!(calm.deeds.is_empty());

@@ -4,6 +4,7 @@ use super::{Assumption, Audit, Offence};
 use crate::tolerance::allowance::Allowance;
 use crate::tolerance::early_timeouts::{early_timer, planned_faults};
 use netsplit_run::fault_budget::FaultKind;
+use netsplit_run::names::request_name;
 use netsplit_run::{Scenario, Tree};
 use netsplit_sim::trace::FaultRow;
 use netsplit_sim::{Intervention, InterventionKind, NodeId, Planned};
@@ -43,7 +44,7 @@ impl Audit<'_> {
         left.bound_clock(&mut bounded);
         match &what {
             Intervention::Invoke(_, op) => {
-                let (_, interval) = tolerance.interval(op)?;
+                let (_, interval) = tolerance.interval(request_name(op))?;
                 // The person's requests have replaced those of the plan.
                 let is_admitted = left.admit_request(&what, planned.when.at, &Scenario::new(&self.scenario.protocol));
                 return (!is_admitted).then_some(Assumption::RequestInterval(interval));

@@ -29,7 +29,7 @@ impl Audit<'_> {
         let mut waits_within = tolerance.delay;
         if is_punctual && waits_within.is_none() {
             let longest = links.iter().try_fold(Span::ZERO, |most, link| Some(most.max(slowest(link)?)));
-            waits_within = longest.map(|span| span + self.scenario.sites().build().farthest());
+            waits_within = longest.map(|span| span + self.scenario.site_plan().build().farthest());
         }
         Bounds {
             is_fifo: tolerance.fifo || links.iter().all(|link| link.fifo || is_punctual && is_constant(link)),

@@ -51,7 +51,7 @@ pub(super) fn schedule(drawing: &Drawing, fixed: Option<MessageKey>) -> Result<S
     scheduler.run()?;
     scenario.until = scheduler.timeline.last().map_or(Time::ZERO, |last| last.when.at) + STEP;
     scenario.timeline.extend(scheduler.timeline);
-    Annotations { names: scheduler.names, is_exercise: drawing.is_exercise }.store(&mut scenario);
+    scenario.drawing = Annotations { names: scheduler.names, is_exercise: drawing.is_exercise };
     Ok(scenario)
 }
 

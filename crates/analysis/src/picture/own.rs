@@ -53,7 +53,7 @@ fn phases(session: &dyn Session, history: &mut PictureHistory) -> Option<Picture
 
 /// The picture that the scenario names, if the run has it beside its protocol's own.
 pub fn named_kind(session: &dyn Session) -> Option<PictureKind> {
-    session.scenario().picture().filter(|kind| match kind {
+    session.scenario().picture.filter(|kind| match kind {
         PictureKind::Cards | PictureKind::Diagram => true,
         PictureKind::Phases => phases(session, &mut PictureHistory::default()).is_some(),
         _ => false,

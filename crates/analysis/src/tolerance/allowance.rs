@@ -6,6 +6,7 @@ use netsplit_program::SHOWN_ROLES;
 use netsplit_protocols::About;
 use netsplit_run::fault_budget::{FaultBudget, FaultKind};
 use netsplit_run::model::Scenario;
+use netsplit_run::names::request_name;
 use netsplit_run::program;
 use netsplit_run::tolerance::Tolerance;
 use netsplit_run::tree::Tree;
@@ -48,7 +49,7 @@ impl Allowance {
         }
         let usual = || tolerance.in_order(FaultBudget::usual(names::liars(about, scenario)));
         let budget = tolerance.budget(only).unwrap_or_else(usual);
-        let of_links = tolerance.across(scenario.sites().build().farthest());
+        let of_links = tolerance.across(scenario.site_plan().build().farthest());
         let (jumped, requests) = Default::default();
         Allowance {
             tolerance,
@@ -129,7 +130,7 @@ impl Allowance {
     /// Counts a request that a search adds to a scenario at a time; false if it must not. Anything else is admitted.
     pub fn admit_request(&mut self, what: &Intervention<Tree>, at: Time, scenario: &Scenario) -> bool {
         let Intervention::Invoke(_, op) = what else { return true };
-        if self.tolerance.interval(op).is_none() {
+        if self.tolerance.interval(request_name(op)).is_none() {
             return true;
         }
         let admitted = !is_too_close(&self.tolerance, (op, at), &scenario.timeline, &scenario.workload)

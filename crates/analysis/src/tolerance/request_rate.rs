@@ -1,6 +1,7 @@
 //! Keeps the requests that a search adds as far apart as a scenario tolerates.
 
 use netsplit_run::model::{Scenario, Workload};
+use netsplit_run::names::request_name;
 use netsplit_run::tolerance::Tolerance;
 use netsplit_run::tree::Tree;
 use netsplit_sim::{Intervention, Planned, Time};
@@ -13,8 +14,8 @@ pub(super) fn is_too_close(
     timeline: &[Planned<Tree>],
     workloads: &[Workload],
 ) -> bool {
-    let Some(limit @ (_, interval)) = tolerance.interval(op) else { return false };
-    let is_alike = |other: &Tree| tolerance.interval(other) == Some(limit);
+    let Some(limit @ (_, interval)) = tolerance.interval(request_name(op)) else { return false };
+    let is_alike = |other: &Tree| tolerance.interval(request_name(other)) == Some(limit);
     let is_near = |from: Time, until: Time| from.since(at).max(at.since(until)) < interval;
     let asks = |what: &Intervention<Tree>| matches!(what, Intervention::Invoke(_, other) if is_alike(other));
     timeline.iter().any(|planned| is_near(planned.when.at, planned.when.at) && asks(&planned.what))
@@ -36,8 +37,8 @@ pub(crate) fn count_too_close(tolerance: &Tolerance, scenario: &Scenario) -> usi
 pub fn slow_down(tolerance: &Tolerance, workloads: &mut Vec<Workload>) {
     let mut taken = BTreeSet::new();
     for workload in workloads.iter_mut() {
-        workload.ops.retain(|op| tolerance.interval(op).is_none_or(|(name, _)| taken.insert(name)));
-        let intervals = workload.ops.iter().filter_map(|op| Some(tolerance.interval(op)?.1));
+        workload.ops.retain(|op| tolerance.interval(request_name(op)).is_none_or(|(name, _)| taken.insert(name)));
+        let intervals = workload.ops.iter().filter_map(|op| Some(tolerance.interval(request_name(op))?.1));
         workload.every = intervals.fold(workload.every, Ord::max);
     }
     workloads.retain(|workload| !workload.ops.is_empty());

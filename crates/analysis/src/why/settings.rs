@@ -99,7 +99,7 @@ fn with_defaults(scenario: &Scenario) -> Option<WithDefaults> {
     if is_fast || longest(latency) > SLOW {
         link.latency = usual;
         let time = latency_text(latency);
-        let are_all_alike = links(scenario).len() == 1 && scenario.sites().groups.is_empty();
+        let are_all_alike = links(scenario).len() == 1 && scenario.site_plan().groups.is_empty();
         unusual.push(if are_all_alike {
             told!([time], "all links take {time}", "所有链路的延迟都是 {time}")
         } else {

@@ -3,7 +3,6 @@
 use super::{Input, InputError, find};
 use crate::programs;
 use crate::remark;
-use netsplit_run::catalogue::SCRIPT;
 use netsplit_run::check::check;
 use netsplit_run::program::SAVED_ENDING;
 use netsplit_run::{Scenario, faults, gallery, program, script};
@@ -102,7 +101,7 @@ impl Code {
             && script::levels(own).is_empty()
         {
             base.bugs.clone_from(&other.scenario.bugs);
-            base.config.extend(other.scenario.settings().into_iter().filter(|(name, _)| name != "exam"));
+            base.config.extend(other.scenario.config.clone());
         }
         Ok(script::with_other_script(&base, text)?)
     }
@@ -138,11 +137,8 @@ impl Code {
 
 /// A scenario with the bugs and settings of another of its protocol.
 fn with_settings_of(own: &Scenario, other: &Scenario) -> Result<Scenario, InputError> {
-    let mut changed = Scenario { bugs: other.bugs.clone(), ..own.clone() };
-    for name in own.settings().keys() {
-        changed.config.remove(name);
-    }
-    changed.config.extend(other.settings());
+    let (bugs, config, code) = (other.bugs.clone(), other.config.clone(), other.code.clone());
+    let changed = Scenario { bugs, config, code, ..own.clone() };
     check(&changed)?;
     Ok(changed)
 }
@@ -155,12 +151,13 @@ fn changed_settings(own: &Scenario, changed: &Scenario) -> Vec<String> {
             clauses.push(format!("the bug {bug} is {state}"));
         }
     }
-    let mut settings = BTreeSet::from_iter(own.config.keys().chain(changed.config.keys()).map(String::as_str));
-    settings.remove(SCRIPT);
-    for name in settings {
+    for name in BTreeSet::from_iter(own.config.keys().chain(changed.config.keys())) {
         if own.config.get(name) != changed.config.get(name) {
             clauses.push(format!("the setting {name} differs"));
         }
+    }
+    if own.start != changed.start {
+        clauses.push("the start differs".to_owned());
     }
     clauses
 }

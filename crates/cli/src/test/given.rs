@@ -6,7 +6,7 @@ use crate::io_error::describe;
 use netsplit_program::javascript::is_bundle;
 use netsplit_program::{Missing, advice_to_give};
 use netsplit_run::program::held::LONGEST_SOURCE;
-use netsplit_run::{Scenario, Tree};
+use netsplit_run::{Code, Scenario, Tree};
 use netsplit_text::{Bilingual, told};
 use std::collections::BTreeMap;
 use std::io::Read;
@@ -57,12 +57,11 @@ pub fn add_to(scenario: &mut Scenario, how: &TestArgs) -> Result<(), String> {
             return Err(format!("--file {given}: the simulated disk has /{name} already"));
         }
     }
-    let json = serde_json::json!(files).to_string();
-    if json.len() > LONGEST_SOURCE {
+    if serde_json::json!(files).to_string().len() > LONGEST_SOURCE {
         return Err(format!("--file: {}", too_large()));
     }
-    if !files.is_empty() {
-        scenario.config.insert("files".to_owned(), Tree::Text(json));
+    if let Code::Program(program) = &mut scenario.code {
+        program.files = files.into();
     }
     Ok(())
 }

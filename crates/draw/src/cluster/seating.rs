@@ -46,7 +46,7 @@ impl ClusterView {
     /// before the sites that a protocol has of its own.
     pub(super) fn find_sites(&mut self, session: &dyn Session) {
         let (outside, own) = places(session);
-        let plan = session.scenario().sites();
+        let plan = session.scenario().site_plan();
         let of_scenario = (!plan.groups.is_empty()).then(|| {
             let sites = plan.build();
             self.ids().map(|node| sites.site(node).unwrap_or(NO_SITE)).collect()

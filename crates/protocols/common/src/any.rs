@@ -10,7 +10,7 @@ pub mod write_back;
 
 use crate::HashRing;
 use crate::picture::Picture;
-pub(crate) use begin::config_and_given;
+pub(crate) use begin::config;
 pub use begin::{AnyProtocol, BeginLocals, Begun, Looped, Misunderstood, Obstacle, Outset, Settings, usual_settings};
 pub use locals::AnyLocals;
 use netsplit_sim::card::{Card, Content, Item, Quorum, Row};

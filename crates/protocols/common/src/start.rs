@@ -2,19 +2,13 @@
 //!
 //! A protocol describes the table in a [`Form`], and makes its disks or settings from the cells. Every cell is a text, so
 //! files, links and the page need to know no protocol. An empty table gives the ordinary start.
-//!
-//! `Outset` is released and cannot get another field, so the table reaches a protocol among the settings, under [`START`].
 
-use crate::any::Settings;
 use crate::picture::PictureKind;
 use crate::{Bugs, Cast, Entry, Impossible, Words, words};
 use netsplit_sim::{Bilingual, Node, NodeId, told};
-use serde_json::{Value, json};
+use serde_json::Value;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
-
-/// The key of the table among the settings. No setting has a dot in its name.
-pub const START: &str = "start.table";
 
 /// The processes of a world, before they start.
 pub type Nodes<E> = Vec<Rc<dyn Node<E>>>;
@@ -24,8 +18,6 @@ pub type MakeNodes<E> = fn(&<E as Entry>::Config, Bugs, &Cast, &Given) -> Result
 
 /// How a protocol lets a question set it up.
 pub struct Setup<E: Entry> {
-    /// The settings that may also be a whole number, for which the released `Config` has no place.
-    pub numbers: &'static [&'static str],
     /// Describes the table and the settings that questions vary.
     pub form: fn(&E::Config, &Cast, &Given) -> Form,
     /// It takes the place of [`Entry::processes`] if anything is given.
@@ -116,12 +108,6 @@ impl StartTable {
     fn place(&self, node: Option<NodeId>, column: &str) -> Result<usize, usize> {
         self.cells.binary_search_by(|cell| (cell.0, cell.1.as_str()).cmp(&(node, column)))
     }
-
-    /// The value for the key [`START`]. `names` are those of all nodes.
-    pub fn as_setting(&self, names: &[String]) -> Value {
-        let cells = self.cells().map(|(node, column, text)| json!([node.map(|node| node.0), column, text]));
-        json!({ "names": names, "cells": cells.collect::<Value>() })
-    }
 }
 
 /// What a scenario gives a protocol besides its `Config`.
@@ -131,42 +117,12 @@ pub struct Given {
     pub table: StartTable,
     /// The names of all nodes, if there is a table.
     pub names: Vec<String>,
-    /// The settings of [`Setup::numbers`] that are numbers.
-    numbers: Vec<(&'static str, i64)>,
 }
 
 impl Given {
-    /// Takes the table, and the numbers of these names, out of a scenario's settings.
-    pub fn take(settings: &mut Value, numbers: &[&'static str]) -> Given {
-        let mut given = Given::default();
-        let Some(settings) = settings.as_object_mut() else { return given };
-        given.take_table(settings);
-        for name in numbers {
-            if let Some(number) = settings.get(*name).and_then(Value::as_i64) {
-                given.numbers.push((name, number));
-                settings.remove(*name);
-            }
-        }
-        given
-    }
-
-    fn take_table(&mut self, settings: &mut Settings) {
-        let Some(start) = settings.remove(START) else { return };
-        let items = |key: &str| start[key].as_array().into_iter().flatten();
-        self.names = items("names").filter_map(Value::as_str).map(str::to_owned).collect();
-        for cell in items("cells") {
-            let node = cell[0].as_u64().map(|id| NodeId(id as u16));
-            self.table.set(node, cell[1].as_str().unwrap_or_default(), cell[2].as_str().unwrap_or_default());
-        }
-    }
-
     /// Whether the protocol starts as it always does.
     pub fn is_empty(&self) -> bool {
-        self.table.is_empty() && self.numbers.is_empty()
-    }
-    /// A setting of [`Setup::numbers`], if it is a number.
-    pub fn number(&self, setting: &str) -> Option<i64> {
-        self.numbers.iter().find(|(name, _)| *name == setting).map(|(_, number)| *number)
+        self.table.is_empty()
     }
     /// A cell of a node.
     pub fn cell(&self, node: NodeId, column: &'static str) -> Cell<'_> {
@@ -266,7 +222,7 @@ impl From<Unfit> for Impossible {
         match unfit {
             Unfit::Setting(setting) => setting,
             Unfit::Cell(WrongCell { why, .. }) => {
-                Impossible::new(START, words("{en}", "{zh}")).with("zh", why.zh).with("en", why.en)
+                Impossible::new("start", words("{en}", "{zh}")).with("zh", why.zh).with("en", why.en)
             }
         }
     }
@@ -281,8 +237,8 @@ pub struct Review {
     pub wrong: Option<WrongCell>,
 }
 
-/// Reviews the settings of a scenario, among which the table is. Wrong settings are left to the start of the run.
-pub type Reviewer = fn(Value, &Cast) -> Review;
+/// Reviews the table of a scenario with these settings. Wrong settings are left to the start of the run.
+pub type Reviewer = fn(Value, &Given, &Cast) -> Review;
 
 /// The [`Reviewer`] of a protocol that has a [`Setup`].
 pub const fn reviewer<L: crate::Listed>() -> Option<Reviewer> {
@@ -290,13 +246,13 @@ pub const fn reviewer<L: crate::Listed>() -> Option<Reviewer> {
 }
 
 #[cold]
-fn review<L: crate::Listed>(settings: Value, cast: &Cast) -> Review {
-    let (Some(setup), Ok((config, given))) = (L::SETUP, crate::any::config_and_given::<L>(settings)) else {
+fn review<L: crate::Listed>(settings: Value, given: &Given, cast: &Cast) -> Review {
+    let (Some(setup), Ok(config)) = (L::SETUP, crate::any::config::<L>(settings)) else {
         return Review::default();
     };
-    let mut review = Review { form: (setup.form)(&config, cast, &given), wrong: None };
+    let mut review = Review { form: (setup.form)(&config, cast, given), wrong: None };
     if !given.table.is_empty()
-        && let Err(Unfit::Cell(cell)) = (setup.processes)(&config, Bugs::NONE, cast, &given)
+        && let Err(Unfit::Cell(cell)) = (setup.processes)(&config, Bugs::NONE, cast, given)
     {
         review.wrong = Some(cell);
     }

@@ -61,7 +61,7 @@ fn has_settings(scenario: &Scenario) -> bool {
 /// What is not shown of a scenario that is meant as a drawing, and why. The scenario must be playable.
 pub fn warnings(scenario: &Scenario) -> Vec<Unplayable> {
     let annotations = Annotations::of(scenario);
-    let has_diagram = scenario.picture() == Some(PictureKind::Diagram);
+    let has_diagram = scenario.picture == Some(PictureKind::Diagram);
     let looks_drawn = has_diagram && has_settings(scenario) && begins_by_hand(scenario);
     if annotations == Annotations::default() && !looks_drawn {
         return Vec::new();

@@ -6,9 +6,7 @@
 
 use super::LabFile;
 use super::diff::patched;
-use crate::model::Scenario;
-use crate::program::held;
-use crate::tree::Tree;
+use crate::model::{Code, LabReference, Scenario};
 
 /// What the addresses of the site's labs begin with.
 pub const PREFIX: &str = "lab/";
@@ -26,7 +24,6 @@ pub const NAMES: [&str; 10] = [
     "raft",
 ];
 
-const SETTING: &str = "lab";
 const FIRST_VERSION: u32 = 1;
 /// When you change the levels of a released lab, write `diff -U1 CHANGED RELEASED` for each lab to `www/labs/vN/NAME.diff` for this
 /// number, and raise it.
@@ -110,21 +107,25 @@ pub enum Origin<'s> {
 
 /// The lab that a scenario belongs to.
 pub fn origin(scenario: &Scenario) -> Option<Origin<'_>> {
-    let text = held::text(scenario, SETTING)?;
-    Some(match SiteLab::read(text, FIRST_VERSION) {
-        Some(lab) => Origin::Address(lab.shortest_address()),
-        None if text.contains('\n') => Origin::Text(text),
-        None => Origin::Address(text.to_owned()),
+    Some(match scenario.program()?.lab.as_ref()? {
+        LabReference::Address(address) => match SiteLab::read(address, FIRST_VERSION) {
+            Some(lab) => Origin::Address(lab.shortest_address()),
+            None => Origin::Address(address.clone()),
+        },
+        LabReference::File(text) => Origin::Text(text),
     })
 }
 
 /// The same scenario as a test of the lab at an address. Without an address, it holds the lab's file.
 pub(super) fn with_origin(mut scenario: Scenario, address: Option<&str>, written: &str) -> Scenario {
-    let origin = match address {
-        Some(address) => SiteLab::at(address).map_or_else(|| address.to_owned(), SiteLab::versioned_address),
-        // Its line break tells a file from an address.
-        None => format!("{}\n", written.trim_end()),
+    let lab = match address {
+        Some(address) => {
+            LabReference::Address(SiteLab::at(address).map_or_else(|| address.to_owned(), SiteLab::versioned_address))
+        }
+        None => LabReference::File(format!("{}\n", written.trim_end())),
     };
-    scenario.config.insert(SETTING.to_owned(), Tree::Text(origin));
+    if let Code::Program(program) = &mut scenario.code {
+        program.lab = Some(lab);
+    }
     scenario
 }

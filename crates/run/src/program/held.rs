@@ -1,31 +1,19 @@
 //! The JavaScript that a scenario holds, so that its link runs without a file, and can be edited.
 
-use super::{PROGRAM, named, with_program};
+use super::{named, with_program};
 use crate::check::LARGEST_SETTING;
-use crate::model::Scenario;
-use crate::tree::Tree;
+use crate::model::{Files, Program, Scenario};
 use netsplit_program::javascript::{bundle, files};
 use netsplit_program::{Digest, add_program, program_bytes, refused};
 use netsplit_sim::{Bilingual, told};
 use std::collections::BTreeMap;
 
-const SOURCE: &str = "source";
-const IMPORTS: &str = "imports";
-
 /// The most bytes of the main file, and of the others together.
 pub const LONGEST_SOURCE: usize = LARGEST_SETTING - 1;
 
-/// A setting of a program's scenario that is a text.
-pub(crate) fn text<'s>(scenario: &'s Scenario, key: &str) -> Option<&'s str> {
-    match scenario.config.get(key) {
-        Some(Tree::Text(text)) if scenario.protocol == PROGRAM => Some(text),
-        _ => None,
-    }
-}
-
 /// The text of the main file.
 pub fn source(scenario: &Scenario) -> Option<&str> {
-    text(scenario, SOURCE)
+    scenario.program()?.source.as_deref()
 }
 
 /// The main file of the JavaScript that a scenario runs, even if it is too large to be held. Its program must have been added.
@@ -35,17 +23,16 @@ pub fn main_source(scenario: &Scenario) -> Option<String> {
 
 /// The other files, by their paths.
 pub fn imports(scenario: &Scenario) -> BTreeMap<String, String> {
-    text(scenario, IMPORTS).and_then(|json| serde_json::from_str(json).ok()).unwrap_or_default()
+    scenario.program().map(|program| program.imports.by_path.clone()).unwrap_or_default()
 }
 
-/// Puts the files of a program into a scenario, in place of those that it held.
-pub(super) fn hold(scenario: &mut Scenario, digest: Digest) {
-    scenario.config.retain(|key, _| key != SOURCE && key != IMPORTS);
+/// Holds the files of the program with this digest, in place of any others, unless they are too large for a link.
+pub(super) fn hold(program: &mut Program, digest: Digest) {
+    (program.source, program.imports) = (None, Files::default());
     let Some((source, imports)) = program_bytes(digest).and_then(|bytes| files(&bytes)) else { return };
-    let imports = serde_json::to_string(&imports).ok().filter(|_| !imports.is_empty());
-    if source.len().max(imports.as_ref().map_or(0, String::len)) <= LONGEST_SOURCE {
-        scenario.config.insert(SOURCE.to_owned(), Tree::Text(source));
-        scenario.config.extend(imports.map(|imports| (IMPORTS.to_owned(), Tree::Text(imports))));
+    let size_of_imports = serde_json::to_string(&imports).map_or(0, |json| json.len());
+    if source.len().max(size_of_imports) <= LONGEST_SOURCE {
+        (program.source, program.imports) = (Some(source), imports.into());
     }
 }
 

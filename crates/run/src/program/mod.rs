@@ -31,12 +31,9 @@ pub use requests::{usual_faults, with_listed_requests, with_requests, with_time_
 pub use saved::{SAVED_ENDING, Saved, is_saved, pack, unpack};
 
 use crate::check::Unplayable;
-use crate::model::Scenario;
+use crate::model::{Code, Scenario};
 use crate::problem::Problem;
 use crate::session::{Recorded, Session};
-use crate::tree::Tree;
-
-const DIGEST: &str = "digest";
 
 /// The program that a scenario names.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -49,20 +46,17 @@ pub struct Named {
 
 /// The program of a scenario; nothing if it has another protocol.
 pub fn named(scenario: &Scenario) -> Option<Named> {
-    let text = |key: &str| match scenario.config.get(key) {
-        Some(Tree::Text(text)) => text.as_str(),
-        _ => "",
-    };
-    (scenario.protocol == PROGRAM).then(|| Named { name: text(PROGRAM).to_owned(), digest: text(DIGEST).parse().ok() })
+    scenario.program().map(|program| Named { name: program.name.clone(), digest: program.digest })
 }
 
 /// The same scenario for this program. If that is JavaScript that was [added](add_program), the scenario holds its files,
 /// unless they are too large for a link.
 #[must_use]
 pub fn with_program(mut scenario: Scenario, name: &str, digest: Digest) -> Scenario {
-    scenario.config.insert(PROGRAM.to_owned(), Tree::Text(name.to_owned()));
-    scenario.config.insert(DIGEST.to_owned(), Tree::Text(digest.to_string()));
-    held::hold(&mut scenario, digest);
+    if let Code::Program(program) = &mut scenario.code {
+        (program.name, program.digest) = (name.to_owned(), Some(digest));
+        held::hold(program, digest);
+    }
     scenario
 }
 

@@ -5,6 +5,7 @@ use super::requests::usual_faults;
 use super::{held, kills};
 use crate::check::check;
 use crate::fault_budget::FaultKind;
+use crate::model::{Code, Program};
 use crate::model::{Prose, Scenario};
 use crate::program_test::{end, test_of};
 use crate::tolerance::Tolerance;
@@ -129,7 +130,10 @@ pub fn scenario(name: &str, digest: Digest, options: &Options) -> Result<Scenari
         ),
         false => (told!("{file}: {workload}", "{file}：{workload}"), watch),
     };
+    let mut program = Program { name: name.to_owned(), digest: Some(digest), ..Program::default() };
+    held::hold(&mut program, digest);
     let mut scenario = Scenario {
+        code: Code::Program(program),
         prose: Prose { title: title.en, watch: watch.en },
         prose_zh: Some(Prose { title: title.zh, watch: watch.zh }),
         seed: options.seed,
@@ -142,7 +146,6 @@ pub fn scenario(name: &str, digest: Digest, options: &Options) -> Result<Scenari
     let unused = ServiceKind::ALL.into_iter().filter(|service| !may_use(digest, test.workload, *service));
     scenario.nodes.extend(unused.map(|service| (service.name().to_owned(), 0)));
     let mut config = Config::of(test);
-    (config.program, config.digest) = (name.to_owned(), Some(digest));
     // A scenario has no larger numbers. This one is refused below.
     config.instruction_limit = options.instruction_limit.min(i64::MAX.cast_unsigned());
     let usual = serde_json::to_value(Config::default()).unwrap_or_default();
@@ -159,7 +162,6 @@ pub fn scenario(name: &str, digest: Digest, options: &Options) -> Result<Scenari
         (true, true) => kills::Kills::Anywhere,
     };
     scenario = kills::with_crash_modes(scenario, falls);
-    held::hold(&mut scenario, digest);
     scenario.until = end(&scenario).unwrap_or(scenario.until);
     let asked = [(Nemesis::Kill, FaultKind::Crash), (Nemesis::Pause, FaultKind::Pause)];
     let asked = asked.into_iter().filter(|(nemesis, _)| options.nemesis.contains(nemesis));

@@ -1,7 +1,6 @@
 //! One file that holds a run and its program: a line that names the format, a line with the link, and then the program.
 
 use crate::link::decode;
-use crate::tree::Tree;
 use netsplit_program::Digest;
 use netsplit_sim::{Bilingual, Localise, told};
 
@@ -53,7 +52,6 @@ pub fn unpack(bytes: &[u8]) -> Result<Saved, Bilingual> {
     }
     let link = String::from_utf8_lossy(link).into_owned();
     let scenario = decode(&link).map_err(|error| error.localise())?.scenario;
-    let is_named =
-        matches!(scenario.config.get("digest"), Some(Tree::Text(it)) if it.parse() == Ok(Digest::of(program)));
+    let is_named = scenario.program().is_some_and(|it| it.digest == Some(Digest::of(program)));
     is_named.then(|| Saved { link, program: program.to_vec() }).ok_or_else(damaged)
 }

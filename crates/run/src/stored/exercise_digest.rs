@@ -3,8 +3,9 @@
 //! It covers a text in JSON. If one character of that changes, students' passes count as those of an earlier version. So the
 //! text is spelt out here, and a further field of scenarios may add to it only where it differs from its default.
 
+use super::config::{self, EXAM};
 use crate::exam::as_written;
-use crate::model::{EXAM, Expectation, Scenario, Workload};
+use crate::model::{Expectation, Scenario, Workload};
 use crate::tree::Tree;
 use netsplit_histories::verdict::Level;
 use netsplit_script::token::{Kind, tokens};
@@ -28,29 +29,37 @@ pub fn exercise_digest(scenario: &Scenario) -> u64 {
 
 /// What does not decide the grade stands as a constant.
 fn around_exam(scenario: &Scenario) -> String {
-    let mut config = scenario.clone().with_script("").config;
+    #[rustfmt::skip]
+    let Scenario {
+        name: _, prose: _, prose_zh: _, seed: _, pace: _,
+        // These are in the table `config`.
+        config: _, code: _, start: _, sites: _, tolerance: _, picture: _, drawing: _,
+        protocol, until, nodes, bugs, topology: shape, link: usual_link, timing: promise, special, disk, disk_lies,
+        timeline, workload: workloads, expect,
+    } = scenario;
+    let mut config = config::whole(&scenario.clone().with_script(""));
     config.remove(EXAM);
-    let special = scenario.special.iter().map(|(from, to, it)| list([json(from), json(to), link(it)]));
+    let special = special.iter().map(|(from, to, it)| list([json(from), json(to), link(it)]));
     object([
         ("name", json("")),
         ("prose", object([("title", json("")), ("watch", json(""))])),
         ("prose_zh", json(&())),
-        ("protocol", json(&scenario.protocol)),
+        ("protocol", json(protocol)),
         ("seed", json(&1)),
-        ("until", json(&scenario.until)),
+        ("until", json(until)),
         ("pace", json("50ms")),
-        ("nodes", json(&scenario.nodes)),
+        ("nodes", json(nodes)),
         ("config", table(&config)),
-        ("bugs", json(&scenario.bugs)),
-        ("topology", topology(&scenario.topology)),
-        ("link", link(&scenario.link)),
-        ("timing", timing(&scenario.timing)),
+        ("bugs", json(bugs)),
+        ("topology", topology(shape)),
+        ("link", link(usual_link)),
+        ("timing", timing(promise)),
         ("special", list(special)),
-        ("disk", json(&scenario.disk)),
-        ("disk_lies", json(&scenario.disk_lies)),
-        ("timeline", list(scenario.timeline.iter().map(planned))),
-        ("workload", list(scenario.workload.iter().map(workload))),
-        ("expect", list(scenario.expect.iter().map(expectation))),
+        ("disk", json(disk)),
+        ("disk_lies", json(disk_lies)),
+        ("timeline", list(timeline.iter().map(planned))),
+        ("workload", list(workloads.iter().map(workload))),
+        ("expect", list(expect.iter().map(expectation))),
     ])
 }
 

@@ -2,7 +2,9 @@
 //! good story.
 
 use netsplit_histories::verdict::Level;
+use netsplit_protocols::picture::PictureKind;
 use netsplit_run::branches::Branches;
+use netsplit_run::link::{Diagram, Middle, Panels};
 use netsplit_run::{Cursor, Expectation, Link as FullLink, Prose, Scenario, Selection, Tree, View, Workload};
 use netsplit_sim::{
     EventId, Intervention, Latency, Link, Manner, Moment, MsgName, NodeId, Planned, Ratio, Span, Target, Time, Timing,
@@ -11,6 +13,7 @@ use netsplit_sim::{
 use proptest::collection::{btree_map, vec};
 use proptest::option;
 use proptest::prelude::*;
+use proptest::sample::select;
 
 /// Nodes there are at least.
 const NODES: u16 = 4;
@@ -25,7 +28,6 @@ pub fn scenario() -> impl Strategy<Value = Scenario> {
         name: words.0.clone(),
         prose: Prose { title: words.0.clone(), watch: words.0.clone() },
         prose_zh: words.1.map(|title| Prose { title, watch: String::new() }),
-        protocol: "raft".to_owned(),
         seed: words.2,
         until: Time(times.0),
         pace: times.1 + Span(1),
@@ -41,19 +43,40 @@ pub fn scenario() -> impl Strategy<Value = Scenario> {
         timeline: rest.0,
         workload: rest.1,
         expect: rest.2,
+        ..Scenario::new("raft")
     })
 }
 
 pub fn full_link() -> impl Strategy<Value = FullLink> {
-    let view = (option::of(selection()), any::<u32>(), vec((node(), any::<u16>(), any::<u16>()), 0..4));
-    (scenario(), vec(planned(), 0..12), any::<u32>(), span(), any::<u64>(), view).prop_map(
-        |(scenario, interventions, events, time, hash, (selection, folded, places))| FullLink {
+    (scenario(), vec(planned(), 0..12), any::<u32>(), span(), any::<u64>(), view()).prop_map(
+        |(scenario, interventions, events, time, hash, view)| FullLink {
             scenario,
             interventions,
             cursor: Cursor { events, time: Time::ZERO + time },
             hash,
-            view: View { selection, folded, places },
+            view,
             branches: Branches::default(),
+        },
+    )
+}
+
+fn view() -> impl Strategy<Value = View> {
+    let middle = select(vec![Middle::Both, Middle::Cluster, Middle::SpaceTime]);
+    let diagram = select(vec![Diagram::SpaceTime, Diagram::Operations, Diagram::Replicas]);
+    let panels = (any::<[bool; 4]>(), middle, diagram).prop_map(|(flags, middle, diagram)| {
+        let [is_left_folded, is_right_folded, is_right_unpinned, are_measures_folded] = flags;
+        Panels { is_left_folded, is_right_folded, is_right_unpinned, are_measures_folded, middle, diagram }
+    });
+    let places = vec((node(), any::<u16>(), any::<u16>()), 0..4);
+    let picture = option::of(select(PictureKind::ALL));
+    (option::of(selection()), panels, picture, any::<bool>(), option::of(0..0xffff_u32), places).prop_map(
+        |(selection, panels, picture, is_reading, compared, places)| View {
+            selection,
+            panels,
+            picture,
+            is_reading,
+            compared,
+            places,
         },
     )
 }

@@ -4,7 +4,7 @@
 use super::{ENGINE, placed};
 use crate::{Design, Script, Setting, Value, design};
 use netsplit_common::any::{AnyProtocol, Obstacle, Outset};
-use netsplit_common::start::{Review, START, reviewer};
+use netsplit_common::start::{Given, Review, reviewer};
 use netsplit_common::{About, Cast, Impossible, words};
 use netsplit_sim::Span;
 use netsplit_text::words::nearest;
@@ -45,15 +45,15 @@ pub fn answers_within(script: &Design, value: impl Fn(&str) -> Option<Json>) -> 
 }
 
 /// Reviews the table of the start, for a script with any settings.
-pub fn review(settings: Json, cast: &Cast) -> Review {
-    reviewer::<Script>().map(|review| review(split(settings).0, cast)).unwrap_or_default()
+pub fn review(settings: Json, start: &Given, cast: &Cast) -> Review {
+    reviewer::<Script>().map(|review| review(split(settings).0, start, cast)).unwrap_or_default()
 }
 
-/// The script with its exam and its start, and the settings of the script.
+/// The script with its exam, and the settings of the script.
 fn split(settings: Json) -> (Json, Vec<(String, Json)>) {
     let Json::Object(all) = settings else { return (settings, Vec::new()) };
     let (texts, given): (Vec<_>, Vec<_>) =
-        all.into_iter().partition(|(name, _)| ["script", "exam", START].contains(&name.as_str()));
+        all.into_iter().partition(|(name, _)| ["script", "exam"].contains(&name.as_str()));
     (Json::Object(texts.into_iter().collect()), given)
 }
 

@@ -10,7 +10,7 @@ use netsplit_common::{Bugs, Cast, words};
 use netsplit_sim::{NodeId, Seat, told};
 use std::sync::Arc;
 
-pub(super) const SETUP: Setup<Script> = Setup { numbers: &[], form, processes };
+pub(super) const SETUP: Setup<Script> = Setup { form, processes };
 
 fn form(config: &Config, _cast: &Cast, _given: &Given) -> Form {
     let Ok((design, _)) = config.designs() else { return Form::default() };

@@ -130,33 +130,28 @@ impl System {
 
     fn outset<'a>(&self, outset: Outset<'a>) -> Result<Outset<'a>, Obstacle> {
         let mut settings = self.settings(outset.settings)?;
-        self.apply_own_start(&mut settings).map_err(|cell| Obstacle::Impossible(Unfit::Cell(cell).into()))?;
-        Ok(Outset { settings, ..outset })
+        let Some(own) = self.own_start().filter(|_| !outset.start.is_empty()) else {
+            return Ok(Outset { settings, ..outset });
+        };
+        // A table of the system's own is written into the script, so the engine gets none.
+        let script = (own.script)(self.script, &outset.start);
+        settings["script"] = script.map_err(|cell| Obstacle::Impossible(Unfit::Cell(cell).into()))?.into();
+        Ok(Outset { settings, start: Given::default(), ..outset })
     }
 
     fn own_start(&self) -> Option<&'static OwnStart> {
         OWN_STARTS.iter().find(|(system, _)| system.name == self.name).map(|(_, start)| start)
     }
 
-    /// Takes the table out of the settings and writes it into their script, if the system has a table of its own.
-    fn apply_own_start(&self, settings: &mut Json) -> Result<(), WrongCell> {
-        let Some(start) = self.own_start() else { return Ok(()) };
-        let given = Given::take(settings, &[]);
-        if !given.is_empty() {
-            settings["script"] = (start.script)(self.script, &given)?.into();
-        }
-        Ok(())
-    }
-
     /// Reviews the table of the start.
-    pub fn review(&self, settings: Json, cast: &Cast) -> Review {
-        let Ok(mut settings) = self.settings(settings) else { return Review::default() };
+    pub fn review(&self, settings: Json, given: &Given, cast: &Cast) -> Review {
+        let Ok(settings) = self.settings(settings) else { return Review::default() };
         match self.own_start() {
-            Some(start) => {
-                let form = (start.form)(&Given::take(&mut settings.clone(), &[]));
-                Review { form, wrong: self.apply_own_start(&mut settings).err() }
+            Some(own) => {
+                let wrong = if given.is_empty() { None } else { (own.script)(self.script, given).err() };
+                Review { form: (own.form)(given), wrong }
             }
-            None => crate::script::review(settings, cast),
+            None => crate::script::review(settings, given, cast),
         }
     }
 }

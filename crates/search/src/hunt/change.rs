@@ -163,7 +163,7 @@ impl ChangeSearch {
 
     /// A run that the original cannot play uses something that only the change has.
     fn original_holds(&self, run: &Scenario) -> bool {
-        let unchanged = Scenario { config: self.original.config.clone(), expect: Vec::new(), ..run.clone() };
+        let unchanged = Scenario { expect: Vec::new(), ..run.clone() }.configured_like(&self.original);
         let Ok(mut session) = open_to_judge(unchanged) else { return true };
         session.advance(run.until, MOST_EVENTS);
         !flaws(&*session).iter().any(|(_, flaw)| flaw.is_failure())

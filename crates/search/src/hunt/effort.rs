@@ -72,8 +72,11 @@ fn needs_bug(catch: Catch) -> Result<bool, Unplayable> {
 pub(super) fn with_bug(about: &'static About, bug: &Bug) -> Scenario {
     let shown = gallery::of(about).find(|entry| entry.name == bug.name).and_then(|entry| entry.scenario().ok());
     let base = base(about);
-    let config = shown.map_or_else(|| base.config.clone(), |shown| shown.config);
     // That scenario may tolerate fewer faults, because its timeline has used them up.
     let tolerance = base.tolerates();
-    Scenario { bugs: vec![bug.name.to_owned()], config, ..base }.with_tolerance(&tolerance)
+    let mut scenario = Scenario { bugs: vec![bug.name.to_owned()], ..base };
+    if let Some(shown) = shown {
+        scenario = scenario.configured_like(&shown);
+    }
+    scenario.with_tolerance(&tolerance)
 }

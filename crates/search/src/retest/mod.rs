@@ -230,7 +230,8 @@ impl Retester {
 /// A scenario with the find's script, settings and bugs. Nothing if it has no script, or that does not fit.
 fn with_old_code(find: &Scenario, scenario: &Scenario) -> Option<Scenario> {
     let mut old = Scenario { bugs: find.bugs.clone(), ..scenario.clone() };
-    old.config.extend(find.settings());
+    old.config.extend(find.config.clone());
+    old.code.replace_with(&find.code);
     script::with_other_script(&old, find.script()?).ok()
 }
 

@@ -55,7 +55,7 @@ pub(super) fn on_fastest_links(steps: &Steps, delivery: Delivery) -> Steps {
 /// outlasts a window that the changed code has only made wider.
 pub(super) fn in_slow_motion(steps: &Steps, draw: &mut Draw) -> Steps {
     let times = 2 << draw.0.below(5);
-    let tolerance = steps.scenario.tolerates().across(steps.scenario.sites().build().farthest());
+    let tolerance = steps.scenario.tolerates().across(steps.scenario.site_plan().build().farthest());
     let mut other = steps.clone().with_patience(times);
     other.scenario.seed = draw.0.below(10_000);
     for step in &mut other.list {

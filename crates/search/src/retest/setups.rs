@@ -65,7 +65,8 @@ fn as_given(changed: &Scenario, given: &Scenario) -> Option<Scenario> {
         return None;
     }
     let mut scenario = Scenario { bugs: changed.bugs.clone(), until: given.until, ..without_plan(given) };
-    scenario.config.extend(changed.settings());
+    scenario.config.extend(changed.config.clone());
+    scenario.code.replace_with(&changed.code);
     if changed.tolerates().is_stated() {
         scenario = scenario.with_tolerance(&changed.tolerates());
     }

@@ -92,7 +92,7 @@ pub fn can_lose_nodes(scenario: &Scenario) -> bool {
         && scenario.workload.is_empty()
         && scenario.special.is_empty()
         && scenario.tolerates().reliable.is_empty()
-        && scenario.sites() == Default::default()
+        && scenario.site_plan() == Default::default()
         && !matches!(scenario.topology, Topology::Edges(_))
 }
 

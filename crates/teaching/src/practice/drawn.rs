@@ -6,7 +6,7 @@ use super::{Answer, Counted, Explanation, Field, Form, Problem, Quantity, Scene}
 use netsplit_analysis::drawing::{Drawing, DrawnArrow, DrawnEvent, EventEffect};
 use netsplit_protocols::DiagramKind;
 use netsplit_protocols::picture::PictureKind;
-use netsplit_run::drawing::{Annotations, Position};
+use netsplit_run::drawing::Position;
 use netsplit_run::{Scenario, open_unhashed};
 use netsplit_sim::card::text;
 use netsplit_text::{Bilingual, Localise, told, words};
@@ -38,7 +38,7 @@ impl Drawn {
     /// The drawing with its numbers and effects shown.
     pub fn solution(&self) -> Scene {
         let mut scene = self.figure();
-        Annotations { is_exercise: false, ..Annotations::of(&scene.scenario) }.store(&mut scene.scenario);
+        scene.scenario.drawing.is_exercise = false;
         scene
     }
 

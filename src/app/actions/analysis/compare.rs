@@ -38,7 +38,7 @@ pub(crate) fn begin(app: &App, number: u32) {
 /// Opens the comparison that was open when the link to the current run was made.
 pub(crate) fn restore(app: &App, link: &Link) {
     let is_there = |number: &u32| app.state().run.branches().get(*number).is_some();
-    if let Some(number) = ComparisonState::in_bits(link.view.folded).filter(is_there) {
+    if let Some(number) = link.view.compared.filter(is_there) {
         begin(app, number);
         app.stage().borrow_mut().show_whole();
     }

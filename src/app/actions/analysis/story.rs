@@ -6,8 +6,8 @@ use crate::app::handle::App;
 use crate::app::state::State;
 use crate::app::state::analysis::why::{Autoplay, InterruptedStory, Rewound, Why};
 use crate::app::state::playing::run::MOST_AT_ONCE;
-use crate::app::state::shell::ui::Diagram;
 use netsplit_run::Selection;
+use netsplit_run::link::Diagram;
 use netsplit_sim::EventId;
 use netsplit_text::{Words, words};
 

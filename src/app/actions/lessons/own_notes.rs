@@ -158,11 +158,11 @@ pub(crate) fn follow_link(app: &App, text: &str, link: Option<&Link>, first: usi
     let latest = app.address().borrow().latest_notes();
     set(app, latest.unwrap_or_else(|| OwnNotes::of(&file, &link.interventions).print()))?;
     if app.address().borrow().is_revisited() {
-        app.change(|state| state.run.follow_reading(link.view.folded));
+        app.change(|state| state.run.set_reading(link.view.is_reading));
         compare::restore(app, link);
     } else {
         // The command's links say nothing of panels.
-        if link.view.folded == 0 {
+        if link.view.leaves_layout_open() {
             app.change_ui(Ui::show_figure_only);
         }
         begin_reading(app, first);

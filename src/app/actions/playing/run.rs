@@ -11,8 +11,9 @@ use crate::app::state::playing::run::{CurrentRun, Standing};
 use crate::app::state::playing::start_draft::StartDraft;
 use crate::app::state::searches::hunt::HuntState;
 use crate::app::state::shell::settings;
-use crate::app::state::shell::ui::{Detail, Diagram, Place, Text, was_open};
+use crate::app::state::shell::ui::{Detail, Place, Text, was_open};
 use crate::locale::{ErrorMessage, word};
+use netsplit_run::link::Diagram;
 use netsplit_run::sandbox::is_sandbox;
 use netsplit_run::{Cursor, Link, Scenario, Selection, Session, Unplayable};
 use netsplit_sim::{Control, EventId};
@@ -149,12 +150,12 @@ pub(crate) fn follow(app: &App, link: &Link) -> Result<(), Unplayable> {
         enlarge_short_run(app);
     }
     // The command's links say nothing of panels, which reads as an open inspector.
-    let needs_room = link.view.folded == 0 && app.state().run.capabilities().can_edit_source;
+    let needs_room = link.view.leaves_layout_open() && app.state().run.capabilities().can_edit_source;
     // Inboxes and reasons need the whole width.
     let is_by_hand = link.scenario.timeline.iter().any(|it| Control::of(&it.what) == Some(Control::ByHand(true)));
-    let needs_all_room = link.view.folded == 0 && is_by_hand && is_sandbox(&link.scenario);
+    let needs_all_room = link.view.leaves_layout_open() && is_by_hand && is_sandbox(&link.scenario);
     app.change_ui(|ui| {
-        ui.set_folded(link.view.folded);
+        ui.set_panels(link.view.panels);
         ui.right_pinned &= !needs_room;
         if needs_all_room {
             ui.show_figure_only();

@@ -109,7 +109,7 @@ fn begin(app: &App, next: Scenario) -> bool {
     if next == before {
         return true;
     }
-    let has_same_picture = next.picture() == before.picture();
+    let has_same_picture = next.picture == before.picture;
     let mut run = match CurrentRun::start(next) {
         Ok(run) => run,
         Err(refused) => {

@@ -8,7 +8,7 @@ use crate::app::state::State;
 use crate::app::state::analysis::comparison::ComparisonState;
 use crate::app::state::shell::address::{self, EMBED, Encoded};
 use crate::app::state::shell::history_entry;
-use crate::app::state::shell::ui::{INSPECTOR_FOLDED, Inspector};
+use crate::app::state::shell::ui::Inspector;
 use crate::locale::{Words, word};
 use netsplit_run::View;
 use netsplit_run::link::lesson::with_moves;
@@ -18,12 +18,16 @@ use netsplit_teaching::address::Address;
 /// The link to the run as it stands.
 pub(crate) fn compose(app: &App) -> Encoded {
     let state = app.state();
-    let of_run = state.run.picture_bits() | state.run.reading_bit();
+    let mut panels = state.ui.panels();
     // A node that was only clicked would open the inspector for whoever gets the link.
-    let hides_selection = state.run.selection.is_some() && state.inspector() == Inspector::Waiting;
-    let panels = state.ui.folded() | if hides_selection { INSPECTOR_FOLDED } else { 0 };
-    let folded = panels | of_run | state.compared.as_ref().map_or(0, ComparisonState::bits);
-    let mut link = state.run.link(View { folded, ..app.stage().borrow().view() });
+    panels.is_right_folded |= state.run.selection.is_some() && state.inspector() == Inspector::Waiting;
+    let mut link = state.run.link(View {
+        panels,
+        picture: state.run.chosen_picture(),
+        is_reading: state.run.is_reading(),
+        compared: state.compared.as_ref().map(ComparisonState::number),
+        ..app.stage().borrow().view()
+    });
     if let Some(rewound) = state.why_state.rewound.filter(|it| it.to == link.cursor) {
         link.cursor = rewound.from;
         link.hash = rewound.hash;

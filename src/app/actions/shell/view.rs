@@ -3,9 +3,10 @@
 use crate::app::browser::{self, panic_report};
 use crate::app::handle::App;
 use crate::app::state::shell::settings::apply_theme;
-use crate::app::state::shell::ui::{Diagram, Small, Theme};
+use crate::app::state::shell::ui::{Small, Theme};
 use crate::locale::Language;
 use netsplit_draw::{Axis, Showing};
+use netsplit_run::link::Diagram;
 use netsplit_sim::NodeId;
 use netsplit_teaching::address::Address;
 

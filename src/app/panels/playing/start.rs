@@ -44,7 +44,9 @@ pub(super) fn Setup(SetupProps { children }: &SetupProps) -> Html {
     let is_open = use_state_eq(|| false);
     let state = app.state();
     let scenario = state.run.session().scenario();
-    let form = use_memo((scenario.nodes.clone(), scenario.config.clone()), |_| start_table::form(scenario));
+    let form = use_memo((scenario.nodes.clone(), scenario.config.clone(), scenario.code.clone()), |_| {
+        start_table::form(scenario)
+    });
     let toggle = {
         let is_open = is_open.clone();
         act(&app, move |app| {

@@ -7,9 +7,10 @@ use crate::app::icons::{Icon, icon};
 use crate::app::panels::widgets::controls::{Tab, act, tabs};
 use crate::app::state::State;
 use crate::app::state::shell::command::Command;
-use crate::app::state::shell::ui::{Detail, Middle, Small, Ui};
+use crate::app::state::shell::ui::{Detail, Small, Ui};
 use crate::locale::word;
 use netsplit_protocols::picture::PictureKind;
+use netsplit_run::link::Middle;
 use netsplit_text::{Words, words};
 use yew::prelude::*;
 

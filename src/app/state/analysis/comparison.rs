@@ -13,8 +13,6 @@ use netsplit_sim::{EventId, NodeId, Trace};
 pub(crate) const MOST: u32 = 50_000;
 /// While a run of more events plays, its requests are not compared: that takes longer than a frame.
 const LONG: u32 = 5_000;
-/// From this bit on, a link's panels hold the number of the compared branch, from 1.
-const COMPARED_BITS: u32 = 16;
 
 /// The branch that the current run is compared with.
 pub(crate) struct ComparisonState {
@@ -69,14 +67,6 @@ impl ComparisonState {
     /// The number of the branch.
     pub fn number(&self) -> u32 {
         self.number
-    }
-    /// What a link says of it, among the bits of its panels.
-    pub fn bits(&self) -> u32 {
-        self.number.saturating_add(1) << COMPARED_BITS
-    }
-    /// The number of the branch that a link with these bits compares its run with.
-    pub fn in_bits(bits: u32) -> Option<u32> {
-        (bits >> COMPARED_BITS).checked_sub(1)
     }
     /// It as a run, to be looked at.
     pub fn run(&self) -> &CurrentRun {

@@ -77,7 +77,7 @@ impl HuntState {
     /// Whether the latest search was of this protocol, with these nodes and settings.
     pub fn is_about(&self, it: &Scenario) -> bool {
         let same = |of: &Scenario| {
-            (&of.protocol, &of.nodes, &of.config, &of.bugs) == (&it.protocol, &it.nodes, &it.config, &it.bugs)
+            (&of.protocol, &of.nodes, &of.bugs) == (&it.protocol, &it.nodes, &it.bugs) && of.is_configured_like(it)
         };
         self.of.as_ref().is_some_and(same)
     }

@@ -7,6 +7,7 @@ use crate::app::state::gallery::logs::Import;
 use crate::app::state::playing::context_actions::Form;
 use crate::locale::{ErrorMessage, Language};
 use netsplit_run::Selection;
+use netsplit_run::link::{Diagram, Middle, Panels};
 use netsplit_teaching::address::List;
 
 /// How long a passing remark stands, in milliseconds.
@@ -78,25 +79,6 @@ impl Inspector {
     }
 }
 
-/// What fills the middle.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Middle {
-    Both,
-    Cluster,
-    SpaceTime,
-}
-
-/// The diagram below the cluster.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Diagram {
-    /// A lane per node: events and messages.
-    SpaceTime,
-    /// A lane per client: operations.
-    Operations,
-    /// A table: logs by index, and keys by replica.
-    Replicas,
-}
-
 /// What stands between cluster and transport on a small screen.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Small {
@@ -105,9 +87,6 @@ pub(crate) enum Small {
     Measures,
     Text,
 }
-
-/// The bit of [`Ui::folded`] for the inspector.
-pub(crate) const INSPECTOR_FOLDED: u32 = 1 << 1;
 
 /// Whether the person has left a panel open. `usual` counts if they have not chosen.
 pub(crate) fn was_open(panel: &str, usual: bool) -> bool {
@@ -381,39 +360,25 @@ impl Ui {
         (self.right_open, self.right_pinned) = (to != Inspector::Folded, to == Inspector::Open);
         browser::remember("right", to.name());
     }
-    /// What links say of the panels: bit 0 for a folded left one, bit 1 for a folded right one, bits 2 and 3 for what
-    /// fills the middle, bit 4 for folded measures, bit 5 for the operations of clients in place of space-time,
-    /// bit 6 for the table of replicas, bit 7 for a right panel that opens only when there is something to inspect.
-    pub fn folded(&self) -> u32 {
-        let middle = match self.middle {
-            Middle::Both => 0,
-            Middle::Cluster => 1,
-            Middle::SpaceTime => 2,
-        };
-        u32::from(!self.left_open)
-            | if self.right_open { 0 } else { INSPECTOR_FOLDED }
-            | middle << 2
-            | u32::from(!self.measures_open) << 4
-            | u32::from(self.diagram == Diagram::Operations) << 5
-            | u32::from(self.diagram == Diagram::Replicas) << 6
-            | u32::from(!self.right_pinned) << 7
+    /// What links say of the panels.
+    pub fn panels(&self) -> Panels {
+        Panels {
+            is_left_folded: !self.left_open,
+            is_right_folded: !self.right_open,
+            is_right_unpinned: !self.right_pinned,
+            are_measures_folded: !self.measures_open,
+            middle: self.middle,
+            diagram: self.diagram,
+        }
     }
     /// Sets the panels up as a link has them.
-    pub fn set_folded(&mut self, folded: u32) {
-        self.left_open = folded & 1 == 0;
-        self.right_open = folded & INSPECTOR_FOLDED == 0;
-        self.right_pinned = folded & 128 == 0;
-        self.measures_open = folded & 16 == 0;
-        self.diagram = match folded >> 5 & 3 {
-            1 => Diagram::Operations,
-            2 => Diagram::Replicas,
-            _ => Diagram::SpaceTime,
-        };
-        self.middle = match folded >> 2 & 3 {
-            1 => Middle::Cluster,
-            2 => Middle::SpaceTime,
-            _ => Middle::Both,
-        };
+    pub fn set_panels(&mut self, panels: Panels) {
+        self.left_open = !panels.is_left_folded;
+        self.right_open = !panels.is_right_folded;
+        self.right_pinned = !panels.is_right_unpinned;
+        self.measures_open = !panels.are_measures_folded;
+        self.middle = panels.middle;
+        self.diagram = panels.diagram;
     }
     /// Shows a page of the right panel. A list stays until somebody folds it; a selection or a comparison, while it lasts.
     pub fn show(&mut self, detail: Detail) {

@@ -21,6 +21,8 @@ pub struct Outset<'a> {
     pub seed: Seed,
     /// The protocol's settings that differ from its defaults.
     pub settings: Value,
+    /// The state that the nodes start from. Only a protocol with a [`Setup`](crate::start::Setup) reads it.
+    pub start: Given,
     /// Which rules are broken.
     pub bugs: Bugs,
     /// The part that each node plays.
@@ -111,17 +113,9 @@ impl AnyProtocol {
 
 type Config<L> = <<L as Listed>::Of as Entry>::Config;
 
-fn config<L: Listed>(settings: Value) -> Result<Config<L>, Error> {
-    config_and_given::<L>(settings).map(|(config, _)| config)
-}
-
-/// Parses the settings into those of the protocol's `Config`, and the rest.
-pub(crate) fn config_and_given<L: Listed>(mut settings: Value) -> Result<(Config<L>, Given), Error> {
-    let given = match L::SETUP {
-        Some(setup) => Given::take(&mut settings, setup.numbers),
-        None => Given::default(),
-    };
-    Ok((serde_json::from_value(over(L::USUAL, settings))?, given))
+/// Parses the settings, over those that the entry has by default.
+pub(crate) fn config<L: Listed>(settings: Value) -> Result<Config<L>, Error> {
+    serde_json::from_value(over(L::USUAL, settings))
 }
 
 /// A protocol's settings by their names.
@@ -163,8 +157,8 @@ struct Start<L: Listed> {
 
 #[cold]
 fn begin<L: Listed>(outset: Outset) -> Result<Start<L>, Obstacle> {
-    let Outset { seed, settings, bugs, cast, topology, network, disk, timeline, hashing, .. } = outset;
-    let (config, given) = config_and_given::<L>(settings).map_err(Obstacle::Unreadable)?;
+    let Outset { seed, settings, start: given, bugs, cast, topology, network, disk, timeline, hashing, .. } = outset;
+    let config = config::<L>(settings).map_err(Obstacle::Unreadable)?;
     let nodes = match L::SETUP {
         Some(setup) if !given.is_empty() => (setup.processes)(&config, bugs, cast, &given).map_err(Impossible::from),
         _ => L::processes(&config, bugs, cast),

@@ -38,9 +38,10 @@ pub use snapshot::Snapshot;
 
 use netsplit_sim::card::{Words, words};
 use netsplit_sim::{Bilingual, Localise, NodeId};
+use serde::{Deserialize, Serialize};
 
 /// A way to draw a run.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub enum PictureKind {
     /// A card for each node: who holds which value.
     #[default]

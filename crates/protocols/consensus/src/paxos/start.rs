@@ -11,7 +11,7 @@ const ACCEPTED: &str = "accepted";
 
 const HIGHEST_ROUND: u64 = 1_000_000;
 
-pub(super) const SETUP: Setup<Paxos> = Setup { numbers: &[], form, processes };
+pub(super) const SETUP: Setup<Paxos> = Setup { form, processes };
 
 fn form(_config: &Config, _cast: &Cast, _given: &Given) -> Form {
     let columns = vec![

@@ -11,7 +11,7 @@ use std::sync::Arc;
 const LOG: &str = "log";
 const COORDINATOR: usize = 0;
 
-pub(super) const SETUP: Setup<TwoPhaseCommit> = Setup { numbers: &[], form, processes };
+pub(super) const SETUP: Setup<TwoPhaseCommit> = Setup { form, processes };
 
 /// A record, as the table names it.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -12,7 +12,7 @@ const VOTE: &str = "vote";
 
 const HIGHEST_TERM: Term = 1_000_000;
 
-pub(crate) const SETUP: Setup<Raft> = Setup { numbers: &[], form, processes };
+pub(crate) const SETUP: Setup<Raft> = Setup { form, processes };
 
 fn form(_config: &Config, _cast: &Cast, _given: &Given) -> Form {
     let columns = vec![

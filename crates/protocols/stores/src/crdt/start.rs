@@ -6,7 +6,7 @@ use netsplit_common::{Cast, Entry, words};
 use netsplit_sim::told;
 
 pub(super) const SETUP: Setup<Crdt> =
-    Setup { numbers: &[], form, processes: |config, bugs, cast, _| Ok(Crdt::processes(config, bugs, cast)?) };
+    Setup { form, processes: |config, bugs, cast, _| Ok(Crdt::processes(config, bugs, cast)?) };
 
 fn form(config: &Config, _cast: &Cast, _given: &Given) -> Form {
     let written = |types: &[Type]| types.iter().map(|kind| name(*kind)).collect();

@@ -7,10 +7,12 @@ use netsplit_common::impossible::{long_enough, somebody, within};
 use netsplit_common::shared::circle::Circle;
 use netsplit_common::{Cast, Impossible, words};
 use netsplit_sim::{NodeId, Span};
-use serde::{Deserialize, Serialize};
+use serde::de::{Error, Visitor};
+use serde::{Deserialize, Deserializer, Serialize};
+use std::fmt;
 
 /// How many homes of a key must have answered before an operation ends.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Level {
     /// The first one will do.
@@ -19,6 +21,40 @@ pub enum Level {
     Quorum,
     /// All of them.
     All,
+    /// This many, as textbooks give R and W. It must be from 1 to N.
+    #[serde(untagged)]
+    Count(i64),
+}
+
+/// Written by hand, because the error for an unknown name must list the others: forms take their choices from it.
+impl<'de> Deserialize<'de> for Level {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Level, D::Error> {
+        deserializer.deserialize_any(LevelVisitor)
+    }
+}
+
+struct LevelVisitor;
+
+impl Visitor<'_> for LevelVisitor {
+    type Value = Level;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("`one`, `quorum`, `all` or a number")
+    }
+    fn visit_i64<E: Error>(self, count: i64) -> Result<Level, E> {
+        Ok(Level::Count(count))
+    }
+    fn visit_u64<E: Error>(self, count: u64) -> Result<Level, E> {
+        Ok(Level::Count(i64::try_from(count).unwrap_or(i64::MAX)))
+    }
+    fn visit_str<E: Error>(self, name: &str) -> Result<Level, E> {
+        match name {
+            "one" => Ok(Level::One),
+            "quorum" => Ok(Level::Quorum),
+            "all" => Ok(Level::All),
+            _ => Err(E::unknown_variant(name, &["one", "quorum", "all"])),
+        }
+    }
 }
 
 impl Level {
@@ -28,6 +64,7 @@ impl Level {
             Level::One => 1,
             Level::Quorum => homes / 2 + 1,
             Level::All => homes,
+            Level::Count(count) => usize::try_from(count).unwrap_or(0).min(homes),
         }
     }
 }
@@ -140,6 +177,11 @@ impl Settings {
         }
         let nodes = cast.playing(super::NODE);
         somebody("node", nodes.len())?;
+        for (setting, level) in [("read", config.read), ("write", config.write)] {
+            if let Level::Count(count) = level {
+                within(setting, count, 1..=config.replicas.into())?;
+            }
+        }
         let circle = Circle::of(nodes.iter().copied(), config.points);
         Ok(Settings {
             config: config.clone(),
@@ -166,12 +208,12 @@ impl Settings {
     /// How many homes a read waits for.
     pub fn read_quorum(&self) -> usize {
         let homes = self.home_count();
-        self.start.read.map_or(self.config.read.of(homes), |count| count.min(homes))
+        self.config.read.of(homes)
     }
     /// How many homes a write waits for.
     pub fn write_quorum(&self) -> usize {
         let homes = self.home_count();
-        self.start.write.map_or(self.config.write.of(homes), |count| count.min(homes))
+        self.config.write.of(homes)
     }
     /// Whether every read asks somebody who has the latest write that was answered.
     pub fn quorums_meet(&self) -> bool {

@@ -6,9 +6,8 @@ use super::{
     CLIENT, Client, ClientDisk, Config, Dot, Known, NODE, NodeDisk, QuorumKv, Settings, Siblings, StoreNode, Text,
     Written,
 };
-use netsplit_common::impossible::within;
 use netsplit_common::start::{Column, Form, Given, Nodes, Setup, Unfit, Varied, WrongCell};
-use netsplit_common::{Bugs, Cast, Entry, Impossible, Words, words};
+use netsplit_common::{Bugs, Cast, Entry, Words, words};
 use netsplit_sim::ordered::Map;
 use netsplit_sim::{NodeId, Seat, told};
 use std::sync::Arc;
@@ -25,14 +24,11 @@ const HIGHEST_VERSION: u64 = 1_000;
 /// As many as the setting `replicas` allows.
 const MOST_REPLICAS: usize = 100;
 
-pub(super) const SETUP: Setup<QuorumKv> = Setup { numbers: &[READ, WRITE], form, processes };
+pub(super) const SETUP: Setup<QuorumKv> = Setup { form, processes };
 
 /// What the processes know of a given start.
 #[derive(Debug, Default)]
 pub(super) struct Start {
-    /// R and W, if they are given as numbers.
-    pub read: Option<usize>,
-    pub write: Option<usize>,
     /// The key of the table, and all its versions.
     pub known: Option<(Text, Known)>,
 }
@@ -47,7 +43,7 @@ fn form(config: &Config, cast: &Cast, given: &Given) -> Form {
         "Write each replica's value and its version, a number from `1`. The highest version is the newest. An empty key is `x`.",
         "写出每个副本的值和版本，版本是从 `1` 起的数字，越大越新。键留空时为 `x`。",
     );
-    let varied = settings(config, Bugs::NONE, cast, given).map(|settings| varied(&settings)).unwrap_or_default();
+    let varied = Settings::new(config, Bugs::NONE, cast).map(|settings| varied(&settings)).unwrap_or_default();
     let key = Some(given.shared(KEY).text.to_owned()).filter(|key| !key.is_empty());
     Form { columns, help: Some(help), varied, key, ..Form::default() }
 }
@@ -71,19 +67,8 @@ fn varied(settings: &Settings) -> Vec<Varied> {
     all
 }
 
-fn settings(config: &Config, bugs: Bugs, cast: &Cast, given: &Given) -> Result<Settings, Impossible> {
-    let mut settings = Settings::new(config, bugs, cast)?;
-    for (name, count) in [(READ, &mut settings.start.read), (WRITE, &mut settings.start.write)] {
-        if let Some(number) = given.number(name) {
-            within(name, number, 1..=config.replicas.into())?;
-            *count = Some(number as usize);
-        }
-    }
-    Ok(settings)
-}
-
 fn processes(config: &Config, bugs: Bugs, cast: &Cast, given: &Given) -> Result<Nodes<QuorumKv>, Unfit> {
-    let mut settings = settings(config, bugs, cast, given)?;
+    let mut settings = Settings::new(config, bugs, cast)?;
     let key: Text = Some(given.shared(KEY).text).filter(|key| !key.is_empty()).unwrap_or(USUAL_KEY).into();
     let copies = copies(given, &settings, &key)?;
     let first_client = cast.playing(CLIENT).first().copied();

@@ -46,7 +46,7 @@ pub fn alter(scenario: &Scenario, key: &str, value: &str) -> Result<Scenario, Un
 /// without `at`. A node that may not exist yet is named in place of a role, which a file writes in the same way.
 fn workloads_for(scenario: &Scenario, resized: &Scenario) -> Vec<Workload> {
     let mut workloads = scenario.workload.clone();
-    let Some(about) = catalogue::about_with(&scenario.protocol, &scenario.config) else { return workloads };
+    let Some(about) = scenario.about() else { return workloads };
     let clients: Vec<NodeId> = names::clients(about, scenario).collect();
     let mut first = 0;
     for part in about.parts {

@@ -57,6 +57,9 @@ pub enum Misread {
     NeedsThink(&'static str),
     NeverAsks { from: Time, end: Time },
     StrayGap(String),
+
+    // --- labs ---
+    Lab(Bilingual),
 }
 
 impl Localise for Misread {
@@ -70,6 +73,7 @@ impl Misread {
     pub(super) fn in_file(&self, kind: Kind) -> Bilingual {
         match self {
             Misread::Problem(problem) => problem.localise(),
+            Misread::Lab(why) => why.clone(),
             Misread::TooLong { bytes, most } => told!(
                 "the file has {bytes} bytes: {most} at most are read",
                 "文件有 {bytes} 字节：最多读取 {most} 字节"

@@ -12,6 +12,7 @@ mod size;
 mod strings;
 mod value;
 
+pub use super::config::set_config;
 pub use alter::{Unsettable, alter};
 pub use new_lesson::new_lesson;
 pub use print::{print, text as quoted};

@@ -3,9 +3,10 @@
 
 use crate::drawing::Annotations;
 use crate::model::{Expectation, Prose, Scenario, Workload, repeats};
+use crate::names;
 use crate::start_table::start_of;
+use crate::stored::config;
 use crate::tree::Tree;
-use crate::{catalogue, names, sites, tolerance};
 use netsplit_sim::{
     Control, CrashMode, Intervention, Latency, Link, Moment, MsgName, NodeId, Planned, Span, Target, Time, Timing,
     Topology,
@@ -23,9 +24,17 @@ pub(super) fn whole(scenario: &Scenario) -> String {
 }
 
 fn up_to(scenario: &Scenario, end: Time) -> String {
-    let names = catalogue::about_with(&scenario.protocol, &scenario.config)
-        .map(|about| names::names(about, scenario))
-        .unwrap_or_default();
+    // Without `..`, so that a further field must be printed, and then read.
+    #[rustfmt::skip]
+    let Scenario {
+        name: _, prose: _, prose_zh: _, protocol: _, seed: _, until: _, pace: _, picture: _, bugs: _, // head
+        nodes: _, config: _, code: _, // parts
+        link: _, topology: _, timing: _, sites: _, special: _, // network
+        start: _, disk: _, disk_lies: _, tolerance: _, drawing: _, timeline: _, workload, expect,
+    } = scenario;
+    // Converting them drops the names of nodes that are gone, which the reader would refuse.
+    let scenario = &scenario.clone().with_sites(&scenario.site_plan()).with_tolerance(&scenario.tolerates());
+    let names = scenario.about().map(|about| names::names(about, scenario)).unwrap_or_default();
     let mut printer = Printer { scenario, names, out: String::new() };
     printer.head();
     printer.parts();
@@ -36,8 +45,8 @@ fn up_to(scenario: &Scenario, end: Time) -> String {
     printer.annotations();
     printer.timeline(end);
     let asks = |workload: &&Workload| end == Time::NEVER || workload.from < workload.until.min(end);
-    scenario.workload.iter().filter(asks).for_each(|workload| printer.workload(workload));
-    scenario.expect.iter().for_each(|expected| printer.expectation(expected));
+    workload.iter().filter(asks).for_each(|workload| printer.workload(workload));
+    expect.iter().for_each(|expected| printer.expectation(expected));
     printer.out
 }
 
@@ -71,7 +80,7 @@ impl Printer<'_> {
         }
         self.pair("until", time(scenario.until));
         self.pair("pace", span(scenario.pace));
-        if let Some(picture) = scenario.picture() {
+        if let Some(picture) = scenario.picture {
             self.pair("picture", text(picture.name()));
         }
         if !scenario.bugs.is_empty() {
@@ -107,7 +116,7 @@ impl Printer<'_> {
     }
 
     fn parts(&mut self) {
-        let (nodes, config) = (&self.scenario.nodes, &self.scenario.settings());
+        let (nodes, config) = (&self.scenario.nodes, &config::with_code(&self.scenario.config, &self.scenario.code));
         if !nodes.is_empty() {
             self.heading("[nodes]");
             nodes.iter().for_each(|(part, count)| self.pair(part, count));
@@ -142,7 +151,7 @@ impl Printer<'_> {
         let Scenario { link, topology, timing, special, .. } = self.scenario;
         let usual = Link::default();
         let plain = *link == usual && *topology == Topology::default() && *timing == Timing::default();
-        let sites = sites::table(&self.scenario.sites(), self.scenario);
+        let sites = config::site_entries(&self.scenario.sites);
         if !plain || !sites.is_empty() {
             self.heading("[network]");
         }
@@ -198,7 +207,7 @@ impl Printer<'_> {
     }
 
     fn tolerance(&mut self) {
-        let table = tolerance::table(&self.scenario.tolerates(), self.scenario);
+        let table = config::tolerance_entries(&self.scenario.tolerance);
         if !table.is_empty() {
             self.heading("[tolerates]");
         }

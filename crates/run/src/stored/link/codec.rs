@@ -207,7 +207,7 @@ fn read(version: char, content: &[u8]) -> Result<Link, LinkError> {
         _ => postcard::from_bytes(content).map(v2::Link::unpack),
     };
     let mut link = link.map_err(|_| LinkError::Damaged(Damage::Content))?.map_err(LinkError::Impossible)?;
-    link.scenario = crate::program_test::with_final_reads(link.scenario);
+    link.scenario = crate::stored::migrations::with_final_reads(link.scenario);
     check_link(&link).map_err(LinkError::Impossible)?;
     Ok(link)
 }

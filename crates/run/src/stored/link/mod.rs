@@ -11,6 +11,7 @@ use crate::branches::Branches;
 use crate::model::Scenario;
 use crate::session::Cursor;
 use crate::tree::Tree;
+use netsplit_protocols::picture::PictureKind;
 use netsplit_sim::{EventId, MsgName, NodeId, Planned};
 use serde::{Deserialize, Serialize};
 
@@ -37,10 +38,64 @@ pub struct Link {
 pub struct View {
     /// What is selected, in all views at once.
     pub selection: Option<Selection>,
-    /// Which panels are folded away, by number; the page decides what the numbers mean.
-    pub folded: u32,
+    /// How the panels stand.
+    pub panels: Panels,
+    /// The picture that somebody has switched to, if it is not the run's first.
+    pub picture: Option<PictureKind>,
+    /// Whether the run's notes are being read.
+    pub is_reading: bool,
+    /// The number of the branch that the run is compared with.
+    pub compared: Option<u32>,
     /// Where people dragged nodes to: node, and thousandths of the drawing's width and height.
     pub places: Vec<(NodeId, u16, u16)>,
+}
+
+impl View {
+    /// Whether it says nothing of the page's layout, as in the command's links.
+    pub fn leaves_layout_open(&self) -> bool {
+        self.panels == Panels::default() && self.picture.is_none() && !self.is_reading && self.compared.is_none()
+    }
+}
+
+/// How the page's panels stand. By default, all are open.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct Panels {
+    /// Whether the guide is folded.
+    pub is_left_folded: bool,
+    /// Whether the inspector is folded.
+    pub is_right_folded: bool,
+    /// Whether the inspector opens only when there is something to inspect.
+    pub is_right_unpinned: bool,
+    /// Whether the measures are folded.
+    pub are_measures_folded: bool,
+    /// What fills the middle.
+    pub middle: Middle,
+    /// The diagram below the cluster.
+    pub diagram: Diagram,
+}
+
+/// What fills the middle.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub enum Middle {
+    /// The cluster above the diagram.
+    #[default]
+    Both,
+    /// The cluster alone.
+    Cluster,
+    /// The diagram alone.
+    SpaceTime,
+}
+
+/// The diagram below the cluster.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub enum Diagram {
+    /// A lane per node: events and messages.
+    #[default]
+    SpaceTime,
+    /// A lane per client: operations.
+    Operations,
+    /// A table: logs by index, and keys by replica.
+    Replicas,
 }
 
 /// Something to look at.

@@ -158,9 +158,8 @@ fn in_charge(base: &Scenario) -> (Vec<NodeId>, Vec<&'static str>) {
     }
     let calm = Scenario {
         nodes: base.nodes.clone(),
-        config: base.config.clone(),
         until: Time::ZERO + Span::secs(1),
-        ..Scenario::new(&base.protocol)
+        ..Scenario::new(&base.protocol).configured_like(base)
     };
     let until = calm.until;
     let Ok(mut session) = open_to_judge(calm) else { return Default::default() };

@@ -126,7 +126,7 @@ pub fn with_rule(puzzle: &Puzzle, session: &dyn Session) -> Result<RuleReplay, R
     let mut scenario = session.scenario().clone();
     match &puzzle.rule_off {
         RuleOff::Bug(bug) => scenario.bugs.retain(|name| name != bug.name),
-        RuleOff::Change(question) => scenario.config.clone_from(&question.original.config),
+        RuleOff::Change(question) => scenario = scenario.configured_like(&question.original),
     }
     let mut replay = open_by_hand(scenario)?;
     for opening in &puzzle.start {

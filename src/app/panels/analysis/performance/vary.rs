@@ -40,7 +40,7 @@ fn keys(app: &App) -> Vec<(String, String)> {
         .then(|| ("workload.every".to_owned(), "5ms, 10ms, 20ms, 50ms".to_owned()));
     let own: Vec<(String, String)> = match design(session.scenario()) {
         Some(design) => design.settings.iter().map(|it| (it.name.to_owned(), values_to_try(it).join(", "))).collect(),
-        None => session.scenario().settings().into_keys().map(|key| (key, String::new())).collect(),
+        None => session.scenario().config.keys().map(|key| (key.clone(), String::new())).collect(),
     };
     let own = own.into_iter().map(|(key, values)| (format!("config.{key}"), values));
     parts.map(nodes).chain(usual).chain(rate).chain(own).collect()

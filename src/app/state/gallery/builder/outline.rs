@@ -31,8 +31,10 @@ impl Outline {
             Some(Tree::Map(_)) => SCRIPT,
             _ => "",
         });
-        scenario.config = table("config");
-        scenario.config.extend(table("protocol"));
+        for (key, value) in table("config").into_iter().chain(table("protocol")) {
+            // The form shows the mistakes when it reads the whole file.
+            _ = netsplit_run::file::set_config(&mut scenario, &key, value);
+        }
         let count = |(part, count)| match count {
             Tree::Int(count) => Some((part, u16::try_from(count).ok()?.min(MOST_NODES))),
             _ => None,

@@ -147,7 +147,7 @@ impl CurrentRun {
         };
         run.past_end = run.session.cursor().time >= run.session.scenario().until;
         run.selection = link.view.selection.filter(|it| run.exists(*it));
-        run.pictures.follow(link.view.folded);
+        run.pictures.follow(link.view.picture);
         run.branches = link.branches.clone();
         if let Some(branch) = run.branches.get(run.branches.current()).filter(|_| run.branches.all().len() > 1) {
             // As far as it was recorded, for what is done now is done in its past.

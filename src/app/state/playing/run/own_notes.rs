@@ -10,9 +10,6 @@ use netsplit_teaching::best_scenarios;
 use netsplit_teaching::lesson::notes::{Notes, read};
 use std::rc::Rc;
 
-/// The bit of a link's panels that says that its notes are being read.
-const READING_BIT: u32 = 1 << 11;
-
 impl CurrentRun {
     /// Gives the run the notes that `OwnNotes` has printed, in place of any others.
     ///
@@ -99,13 +96,5 @@ impl CurrentRun {
     /// Begins to read them, or takes the run over.
     pub fn set_reading(&mut self, is_reading: bool) {
         self.notes.is_reading = is_reading;
-    }
-    /// What a link says of that, among the bits of its panels.
-    pub fn reading_bit(&self) -> u32 {
-        if self.is_reading() { READING_BIT } else { 0 }
-    }
-    /// Takes it from those bits.
-    pub fn follow_reading(&mut self, bits: u32) {
-        self.notes.is_reading = bits & READING_BIT != 0;
     }
 }

@@ -6,9 +6,6 @@ use netsplit_protocols::picture::PictureKind;
 use netsplit_run::{Capabilities, Session};
 use std::cell::Cell;
 
-/// From this bit on, three bits of a link's panels say which picture somebody chose: its place among all, from 1.
-const PICTURE_BITS: u32 = 8;
-
 pub(super) struct Pictures {
     /// The one that somebody has switched to.
     chosen: Option<PictureKind>,
@@ -38,10 +35,9 @@ impl Pictures {
         Pictures { chosen: None, named, own, has_headline, has_logs: Cell::new(has_logs(session)) }
     }
 
-    /// Takes the choice from the bits of a link's panels.
-    pub fn follow(&mut self, bits: u32) {
-        self.chosen =
-            (bits >> PICTURE_BITS & 7).checked_sub(1).and_then(|nth| PictureKind::ALL.get(nth as usize).copied());
+    /// Takes the choice that a link holds.
+    pub fn follow(&mut self, chosen: Option<PictureKind>) {
+        self.chosen = chosen;
     }
 }
 
@@ -92,9 +88,8 @@ impl CurrentRun {
         self.pictures.chosen = self.pictures().into_iter().skip_while(|kind| *kind != shown).nth(1);
     }
 
-    /// What a link says of the picture, among the bits of its panels.
-    pub fn picture_bits(&self) -> u32 {
-        let chosen = Some(self.picture()).filter(|kind| *kind != self.pictures()[0]);
-        PictureKind::ALL.iter().position(|kind| Some(*kind) == chosen).map_or(0, |nth| (nth as u32 + 1) << PICTURE_BITS)
+    /// The picture that is shown, unless it is the first.
+    pub fn chosen_picture(&self) -> Option<PictureKind> {
+        Some(self.picture()).filter(|kind| *kind != self.pictures()[0])
     }
 }

@@ -8,6 +8,7 @@ use crate::file::value::{Fields, Read, Value};
 use crate::lesson::{Bilingual, Rerun, Show};
 use crate::open::open_unhashed;
 use crate::problem::Problem;
+use crate::stored::config::set_config;
 use netsplit_protocols::{Impossible, Words, words};
 use netsplit_sim::{NodeId, Target, Time};
 use std::ops::Range;
@@ -94,7 +95,7 @@ impl Reader<'_> {
         let bugs = fields.read("bugs", |value| value.list()?.into_iter().map(Value::string).collect())?;
         scenario.bugs = bugs.unwrap_or(scenario.bugs);
         for (key, value) in fields.read("config", Value::table)?.map(|config| config.entries()).unwrap_or_default() {
-            scenario.config.insert(key, value.tree()?);
+            set_config(&mut scenario, &key, value.clone().tree()?).or_else(|problem| value.bad(problem))?;
         }
         let at = fields.read("at", Value::time)?.unwrap_or_default();
         let replays_later = fields.read("replay", Value::bool)?.unwrap_or(true);

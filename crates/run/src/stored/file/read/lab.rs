@@ -6,12 +6,10 @@ use crate::faults::POWER_CUT;
 use crate::file::misread::Misread;
 use crate::file::value::{Fields, Read, Value};
 use crate::lab::{Aim, Cost, LabFile, Level, MAIN, Stroke};
-use crate::problem::Problem;
 use crate::program::nemesis::read_nemesis;
 use crate::program::{Digest, LatencyDist, Nemesis, Options};
 use netsplit_maelstrom::{Consistency, ServiceKind, Test, Topology, Workload, workload_choices, workload_name};
 use netsplit_program::{Checks, Rules, millionths};
-use netsplit_protocols::{Impossible, words};
 use netsplit_sim::Ratio;
 use netsplit_text::words::{Misspelt, quoted};
 use netsplit_text::{Bilingual, Localise, told};
@@ -81,15 +79,10 @@ fn texts(fields: &mut Fields<'_, '_>) -> Read<Texts> {
     })
 }
 
-/// A mistake that only labs can have. [`Misread`] is released, and gets no variant.
-fn mistake(Bilingual { en, zh }: Bilingual) -> Misread {
-    Problem::Impossible(Impossible::new("lab", words("{en}", "{zh}")).with("zh", zh).with("en", en)).into()
-}
-
 fn short(value: Value<'_, '_>, most: usize) -> Read<String> {
     match value.text()? {
         text if text.len() <= most => Ok(text.to_owned()),
-        _ => value.bad(mistake(told!("this text has more than {most} bytes", "这段文字超过了 {most} 字节"))),
+        _ => value.bad(Misread::Lab(told!("this text has more than {most} bytes", "这段文字超过了 {most} 字节"))),
     }
 }
 
@@ -97,7 +90,7 @@ fn picture(value: Value<'_, '_>) -> Read<Vec<Stroke>> {
     let read = |line: &str| {
         stroke(line).ok_or_else(|| {
             let line = quoted(line);
-            value.wrong(mistake(told!(
+            value.wrong(Misread::Lab(told!(
                 "the picture's line {line} is none of `a->>b: message`, `a-xb: lost message` and `Note over a: text`",
                 "图中的 {line} 这一行不是 `a->>b: 消息`、`a-xb: 丢失的消息` 或 `Note over a: 文字`"
             )))
@@ -108,7 +101,8 @@ fn picture(value: Value<'_, '_>) -> Read<Vec<Stroke>> {
     let names = strokes.iter().flat_map(|it| it.to.iter().chain([&it.from]));
     if names.collect::<std::collections::BTreeSet<_>>().len() > MOST_PARTICIPANTS {
         let most = MOST_PARTICIPANTS;
-        return value.bad(mistake(told!("a picture has at most {most} participants", "图中最多有 {most} 个参与者")));
+        return value
+            .bad(Misread::Lab(told!("a picture has at most {most} participants", "图中最多有 {most} 个参与者")));
     }
     Ok(strokes)
 }
@@ -132,7 +126,8 @@ fn levels(test: Value<'_, '_>, levels: Value<'_, '_>) -> Read<Vec<Level>> {
     common.need("workload")?;
     let tables = levels.clone().tables()?;
     if !(1..=MOST_LEVELS).contains(&tables.len()) {
-        return levels.bad(mistake(told!("a lab has 1 to {MOST_LEVELS} levels", "实验须有 1 到 {MOST_LEVELS} 个级别")));
+        return levels
+            .bad(Misread::Lab(told!("a lab has 1 to {MOST_LEVELS} levels", "实验须有 1 到 {MOST_LEVELS} 个级别")));
     }
     let mut base = Level {
         title: Bilingual::default(),
@@ -172,7 +167,7 @@ fn level(mut fields: Fields<'_, '_>, mut level: Level) -> Read<Level> {
     }
     (test.nodes, test.concurrency) = level.sizes[0];
     if let Err(why) = check_level(&level) {
-        return fields.bad(mistake(why));
+        return fields.bad(Misread::Lab(why));
     }
     fields.done().map(|()| level)
 }
@@ -264,7 +259,7 @@ fn test(fields: &mut Fields<'_, '_>, test: &mut Test) -> Read<()> {
     set(fields, "topology", &mut test.topology, |it| choice(it, &Topology::ALL, Topology::name))?;
     set(fields, "availability", &mut test.availability, |it| Ok(Some(millionths(it.ratio()?)).filter(|it| *it > 0)))?;
     set(fields, "consistency-models", &mut test.consistency, |it| {
-        Consistency::strongest_of(it.text()?).map_err(|why| it.wrong(mistake(why)))
+        Consistency::strongest_of(it.text()?).map_err(|why| it.wrong(Misread::Lab(why)))
     })?;
     set(fields, "key-count", &mut test.key_count, |it| count(it).map(Some))?;
     set(fields, "thorough", &mut test.thorough, Value::bool)?;
@@ -288,8 +283,8 @@ fn set<'a, 't, T>(
 
 fn nemesis(value: Value<'_, '_>) -> Read<Nemesis> {
     match value.text()? {
-        POWER_CUT => value.bad(mistake(told!("a lab has no power cuts: write kill", "实验中没有断电：请写 kill"))),
-        name => read_nemesis(name).map_err(|why| value.wrong(mistake(why))),
+        POWER_CUT => value.bad(Misread::Lab(told!("a lab has no power cuts: write kill", "实验中没有断电：请写 kill"))),
+        name => read_nemesis(name).map_err(|why| value.wrong(Misread::Lab(why))),
     }
 }
 
@@ -310,7 +305,7 @@ fn choice<T: Copy>(value: Value<'_, '_>, all: &[T], name: fn(T) -> &'static str)
     all.iter().copied().find(|it| name(*it) == given).ok_or_else(|| {
         let known: Vec<&str> = all.iter().copied().map(name).collect();
         let misspelt = Misspelt::new(given, &known).localise();
-        value.wrong(mistake(told!([misspelt], "there is no {misspelt}", "没有 {misspelt}")))
+        value.wrong(Misread::Lab(told!([misspelt], "there is no {misspelt}", "没有 {misspelt}")))
     })
 }
 

@@ -23,10 +23,11 @@ use super::find;
 use super::misread::{Misread, Pair};
 use super::value::{Bad, Fields, Read, Value};
 use crate::check::{MOST_NODES, Unplayable, check, target_roles};
-use crate::model::{Expectation, Prose, Scenario};
+use crate::model::{Code, Expectation, Program, Prose, Scenario};
 use crate::program::{self, PROGRAM};
-use crate::reserved::PICTURE;
 use crate::start_table::with_start;
+use crate::stored::config::set_config;
+use crate::stored::migrations::with_final_reads;
 use crate::tolerance::TOLERATES;
 use crate::tree::Tree;
 use crate::{catalogue, names};
@@ -100,7 +101,7 @@ pub(super) fn scenario(mut top: Fields<'_, '_>) -> Read<Reading> {
     if let Some(end) = program_test::end(&scenario) {
         scenario.until = top.inner().get("until").map_or(end, |_| scenario.until);
         scenario.pace = top.inner().get("pace").map_or(program::PACE, |_| scenario.pace);
-        scenario = program_test::with_final_reads(scenario);
+        scenario = with_final_reads(scenario);
     }
     top.read("disk", |value| disk(value, &mut scenario))?;
     let doubts = RefCell::default();
@@ -119,7 +120,7 @@ pub(super) fn scenario(mut top: Fields<'_, '_>) -> Read<Reading> {
     if let Some(table) = start {
         scenario = with_start(scenario, &table);
     }
-    annotations.unwrap_or_default().store(&mut scenario);
+    scenario.drawing = annotations.unwrap_or_default();
     if let Some(tolerance) = tolerance {
         scenario = scenario.with_tolerance(&tolerance);
     }
@@ -146,9 +147,7 @@ fn head(top: &mut Fields<'_, '_>, scenario: &mut Scenario) -> Read<()> {
     scenario.seed = top.read("seed", Value::seed)?.unwrap_or(scenario.seed);
     scenario.until = top.read("until", Value::time)?.unwrap_or(scenario.until);
     scenario.pace = top.read("pace", Value::span)?.unwrap_or(scenario.pace);
-    if let Some(picture) = top.read("picture", picture::picture)? {
-        scenario.config.insert(PICTURE.to_owned(), Tree::Text(picture.name().to_owned()));
-    }
+    scenario.picture = top.read("picture", picture::picture)?;
     let bugs = top.read("bugs", |value| value.list()?.into_iter().map(Value::string).collect())?;
     scenario.bugs = bugs.unwrap_or_default();
     Ok(())
@@ -158,6 +157,7 @@ fn head(top: &mut Fields<'_, '_>, scenario: &mut Scenario) -> Read<()> {
 fn protocol(value: Value<'_, '_>, scenario: &mut Scenario) -> Read<()> {
     let Ok(mut fields) = value.clone().table() else {
         scenario.protocol = value.clone().string()?;
+        scenario.code = Code::blank(&scenario.protocol);
         return match catalogue::about(&scenario.protocol) {
             Some(_) => Ok(()),
             None => value.bad(catalogue::unknown(&scenario.protocol)),
@@ -165,7 +165,7 @@ fn protocol(value: Value<'_, '_>, scenario: &mut Scenario) -> Read<()> {
     };
     if [PROGRAM, "source"].iter().any(|key| fields.inner().get(*key).is_some()) {
         let name = fields.read(PROGRAM, Value::string)?.unwrap_or_else(|| "node.mjs".to_owned());
-        scenario.config.insert(PROGRAM.to_owned(), Tree::Text(name));
+        scenario.code = Code::Program(Program { name, ..Program::default() });
         scenario.protocol = PROGRAM.to_owned();
         for (key, value) in fields.entries() {
             set(scenario, key, value)?;
@@ -175,7 +175,7 @@ fn protocol(value: Value<'_, '_>, scenario: &mut Scenario) -> Read<()> {
     let script = fields.need("script")?.string()?;
     fields.done()?;
     scenario.protocol = catalogue::SCRIPT.to_owned();
-    scenario.config.insert(catalogue::SCRIPT.to_owned(), Tree::Text(script));
+    scenario.code = Code::Script { text: Some(script), exam: None };
     Ok(())
 }
 
@@ -183,14 +183,13 @@ fn protocol(value: Value<'_, '_>, scenario: &mut Scenario) -> Read<()> {
 fn set(scenario: &mut Scenario, key: String, value: Value<'_, '_>) -> Read<()> {
     const LISTS: [&str; 6] = ["invariants", "eventually", "sometimes", "requests", "env", "args"];
     let tree = if scenario.protocol != PROGRAM || !LISTS.contains(&key.as_str()) {
-        value.tree()?
+        value.clone().tree()?
     } else if value.is_text() {
-        Tree::List(vec![value.tree()?])
+        Tree::List(vec![value.clone().tree()?])
     } else {
-        Tree::List(value.list()?.into_iter().map(|item| item.string().map(Tree::Text)).collect::<Read<_>>()?)
+        Tree::List(value.clone().list()?.into_iter().map(|item| item.string().map(Tree::Text)).collect::<Read<_>>()?)
     };
-    scenario.config.insert(key, tree);
-    Ok(())
+    set_config(scenario, &key, tree).or_else(|problem| value.bad(problem))
 }
 
 fn prose(fields: &mut Fields<'_, '_>) -> Read<Prose> {

@@ -12,6 +12,7 @@ use crate::model::{Prose, Scenario};
 use crate::notes::{LONGEST_ANSWER, LONGEST_NOTE, LONGEST_TITLE, MOST_NOTES, Note, Notes, SearchResult, WithRule};
 use crate::open::open_unhashed;
 use crate::problem::Problem;
+use crate::stored::config::set_config;
 use netsplit_protocols::picture::PictureKind;
 use netsplit_protocols::{Impossible, Words, words};
 use netsplit_sim::{EventId, told};
@@ -156,7 +157,7 @@ impl Reader<'_> {
             scenario = scenario.with_script(script);
         }
         for (key, value) in fields.read("config", Value::table)?.map(|config| config.entries()).unwrap_or_default() {
-            scenario.config.insert(key, value.tree()?);
+            set_config(&mut scenario, &key, value.clone().tree()?).or_else(|problem| value.bad(problem))?;
         }
         if let Err(error) = open_unhashed(scenario.clone()) {
             return table.bad(*error.problem);

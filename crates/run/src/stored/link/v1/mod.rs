@@ -7,6 +7,7 @@
 mod pack;
 mod primitives;
 mod unpack;
+mod view;
 
 use netsplit_histories::verdict::Level;
 use netsplit_sim::{Control, Latency, Link as Behaviour, PlanPart, Ratio, Span};
@@ -24,7 +25,7 @@ pub(super) struct Link {
     time: Nanos,
     hash: [u8; 8],
     selection: Option<WireSelection>,
-    folded: u32,
+    view: u32,
     places: Few<(u16, u16, u16), 2_000>,
 }
 

@@ -4,6 +4,7 @@ use super::*;
 use crate::gallery;
 use crate::link::{Link as FullLink, Selection};
 use crate::model::{self, Expectation, Prose, Scenario, Workload};
+use crate::stored::config;
 use crate::tree::Tree;
 use netsplit_histories::verdict::Level;
 use netsplit_sim::stored::timer_of_crash;
@@ -18,7 +19,7 @@ impl From<&FullLink> for Link {
             time: Nanos::since_start(link.cursor.time),
             hash: link.hash.to_le_bytes(),
             selection: link.view.selection.map(WireSelection::from),
-            folded: link.view.folded,
+            view: view::pack(&link.view),
             places: link.view.places.iter().map(|(node, x, y)| (node.0, *x, *y)).collect(),
         }
     }
@@ -26,28 +27,33 @@ impl From<&FullLink> for Link {
 
 impl From<&Scenario> for WireScenario {
     fn from(scenario: &Scenario) -> WireScenario {
+        #[rustfmt::skip]
+        let Scenario {
+            // These are in the table `config`.
+            config: _, code: _, start: _, sites: _, tolerance: _, picture: _, drawing: _,
+            name, prose, prose_zh, protocol, seed, until, pace, nodes, bugs, topology, link, timing, special, disk, disk_lies,
+            timeline, workload, expect,
+        } = scenario;
         let wire = |prose: &Prose| WireProse { title: prose.title.clone(), watch: prose.watch.clone() };
-        let prose =
-            (!gallery_has_prose(scenario)).then(|| (wire(&scenario.prose), scenario.prose_zh.as_ref().map(wire)));
         WireScenario {
-            name: scenario.name.clone(),
-            prose,
-            protocol: scenario.protocol.clone(),
-            seed: scenario.seed,
-            until: Nanos::since_start(scenario.until),
-            pace: Nanos(scenario.pace.0),
-            nodes: scenario.nodes.iter().map(|(part, count)| (part.clone(), *count)).collect(),
-            config: scenario.config.iter().map(|(key, value)| (key.clone(), value.into())).collect(),
-            bugs: scenario.bugs.iter().cloned().collect(),
-            topology: WireTopology::from(&scenario.topology),
-            link: WireBehaviour::from(&scenario.link),
-            timing: WireTiming::from(scenario.timing),
-            special: scenario.special.iter().map(|(from, to, link)| (from.0, to.0, link.into())).collect(),
-            disk: Nanos(scenario.disk.0),
-            disk_lies: scenario.disk_lies,
-            timeline: entries(&scenario.timeline),
-            workload: scenario.workload.iter().map(WireWorkload::from).collect(),
-            expect: scenario.expect.iter().map(WireExpectation::from).collect(),
+            name: name.clone(),
+            prose: (!gallery_has_prose(scenario)).then(|| (wire(prose), prose_zh.as_ref().map(wire))),
+            protocol: protocol.clone(),
+            seed: *seed,
+            until: Nanos::since_start(*until),
+            pace: Nanos(pace.0),
+            nodes: nodes.iter().map(|(part, count)| (part.clone(), *count)).collect(),
+            config: config::whole(scenario).iter().map(|(key, value)| (key.clone(), value.into())).collect(),
+            bugs: bugs.iter().cloned().collect(),
+            topology: WireTopology::from(topology),
+            link: WireBehaviour::from(link),
+            timing: WireTiming::from(*timing),
+            special: special.iter().map(|(from, to, link)| (from.0, to.0, link.into())).collect(),
+            disk: Nanos(disk.0),
+            disk_lies: *disk_lies,
+            timeline: entries(timeline),
+            workload: workload.iter().map(WireWorkload::from).collect(),
+            expect: expect.iter().map(WireExpectation::from).collect(),
         }
     }
 }

@@ -8,6 +8,7 @@ use crate::link::{Link as FullLink, Selection, View};
 use crate::model::{Expectation, Prose, Scenario, Workload};
 use crate::problem::Problem;
 use crate::session::Cursor;
+use crate::stored::config::set_config;
 use crate::tree::Tree;
 use netsplit_histories::verdict::Level;
 use netsplit_sim::stored::crash_of_timer;
@@ -24,7 +25,7 @@ impl Link {
             interventions: unpack_entries(self.interventions).map_err(|flaw| flaw.within("interventions"))?,
             cursor: Cursor { events: self.events, time: self.time.time() },
             hash: u64::from_le_bytes(self.hash),
-            view: View { selection, folded: self.folded, places },
+            view: View { selection, places, ..view::unpack(self.view) },
             branches: Branches::default(),
         })
     }
@@ -39,10 +40,11 @@ impl WireScenario {
                 .map(|original| (original.prose, original.prose_zh))
                 .unwrap_or_default(),
         };
-        let config = self.config.0.into_iter().map(|(key, value)| {
-            let value = value.unpack_setting().map_err(|flaw| flaw.within(key.as_str()).within("config"))?;
-            Ok((key, value))
-        });
+        let mut configured = Scenario::new(&self.protocol);
+        for (key, value) in self.config.0 {
+            let set = |value| set_config(&mut configured, &key, value).map_err(Unplayable::new);
+            value.unpack_setting().and_then(set).map_err(|flaw| flaw.within(key.as_str()).within("config"))?;
+        }
         let special = self.special.0.into_iter();
         let special = special.map(|(from, to, link)| (NodeId(from), NodeId(to), link.unpack()));
         Ok(Scenario {
@@ -54,7 +56,13 @@ impl WireScenario {
             until: self.until.time(),
             pace: self.pace.span(),
             nodes: self.nodes.0.collect_map(),
-            config: config.collect::<Result<Vec<_>, Unplayable>>()?.collect_map(),
+            config: configured.config,
+            code: configured.code,
+            start: configured.start,
+            sites: configured.sites,
+            tolerance: configured.tolerance,
+            picture: configured.picture,
+            drawing: configured.drawing,
             bugs: self.bugs.0,
             topology: self.topology.unpack(),
             link: self.link.unpack(),
