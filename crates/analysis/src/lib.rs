@@ -4,7 +4,6 @@
 
 pub mod assumptions;
 mod bodies;
-mod bug_rules;
 pub mod compare;
 mod conclusion;
 pub mod curve;
@@ -32,7 +31,6 @@ pub mod vary;
 pub mod why;
 
 pub use bodies::{Bodies, message_text};
-pub use bug_rules::{BugRule, bug_rules};
 pub use conclusion::Conclusion;
 pub use displaced::{NUMBERING_FIELDS, displaced_fault};
 pub use find_error::{error_in, find_error};

@@ -33,17 +33,10 @@ const ANY_LOG: About = About {
         "真实系统的事件，按其日志中的向量时钟排序。",
     ),
     source: "Beschastnikh, Wang, Brun, Ernst: Debugging Distributed Systems. CACM 59(8), 2016",
-    parts: &[Part { name: HOST, prefix: HOST, usual: 1, least: 1 }],
+    parts: &[Part { name: HOST, prefix: HOST, usual: 1, least: 1, is_client: false }],
     roles: &[Role { name: HOST, word: words("host", "主机"), letter: "" }],
     invariants: &[CLOCKS, COMPLETE],
-    bugs: &[],
-    lines: &[],
-    ops: &[],
-    measures: &[],
-    settles: Span::ZERO,
-    liars: None,
-    page: "",
-    scenarios: &[],
+    ..About::PLAIN
 };
 
 const CLOCKS: Invariant = Invariant {

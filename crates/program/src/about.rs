@@ -33,8 +33,8 @@ pub const ABOUT: About = About {
     ),
     source: "You",
     parts: &[
-        Part { name: NODE, prefix: "n", usual: 5, least: 1 },
-        Part { name: CLIENT, prefix: "c", usual: 5, least: 1 },
+        Part { name: NODE, prefix: "n", usual: 5, least: 1, is_client: false },
+        Part { name: CLIENT, prefix: "c", usual: 5, least: 1, is_client: true },
         service("lin-kv"),
         service("seq-kv"),
         service("lww-kv"),
@@ -64,7 +64,7 @@ Partitions and loss affect only messages between nodes. A crash leaves a node it
 ";
 
 const fn service(name: &'static str) -> Part {
-    Part { name, prefix: name, usual: 1, least: 0 }
+    Part { name, prefix: name, usual: 1, least: 0, is_client: false }
 }
 
 const RUNNING: Invariant = Invariant {

@@ -1,7 +1,6 @@
 //! Every protocol there is. Adding one is adding its line here, or in `netsplit_script::systems` if it is a script.
 //! A program that has protocols of its own adds them when it starts.
 
-use netsplit_clocks::{Notation, TEXTBOOK};
 use netsplit_common::any::{self, AnyProtocol, Settings};
 use netsplit_common::start::{Given, Review, Reviewer, reviewer};
 use netsplit_common::{Cast, Listed, Words};
@@ -32,11 +31,7 @@ pub fn label(en: &'static str) -> Words {
 /// All settings of a compiled protocol of Netsplit, with their defaults. A script declares its own.
 pub fn usual_settings(name: &str) -> Option<Settings> {
     let (_, usual) = PROTOCOLS.iter().zip(SETTINGS).find(|(protocol, _)| protocol.about.name == name)?;
-    let mut settings = usual();
-    if Notation::of(name).is_some() {
-        settings.insert(TEXTBOOK.to_owned(), false.into());
-    }
-    Some(settings)
+    Some(usual())
 }
 
 /// Reviews a scenario's table of the start, with its settings. A protocol without a form has an empty one.

@@ -26,7 +26,9 @@ pub use netsplit_common::{
     MakeSeat, Measure, OpForm, Part, Role, Words, about, any, impossible, lines, picture, register, scenario, shared,
     words,
 };
-pub use netsplit_common::{Arrow, Arrows, Narration, Narrator, start, told_line};
+pub use netsplit_common::{
+    Arrow, Arrows, Assumptions, FirstRequest, Narration, Narrator, Sandbox, TimerAction, start, told_line,
+};
 pub use netsplit_consensus::{ben_or, multi_paxos, paxos, pbft};
 pub use netsplit_coordination::{bully, lock, ring_election, three_phase_commit, two_phase_commit};
 pub use netsplit_groups::{failure_detector, gossip, load_balancer, membership, routing};

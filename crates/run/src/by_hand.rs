@@ -1,7 +1,6 @@
 //! A person's own moves in a run: they replace what the scenario had planned, and show their result at once.
 //! [`Session::intervene`] does neither, and lessons, labs and the JavaScript API rely on that.
 
-use super::timers;
 use crate::branches::begun;
 use crate::session::{MailNow, Recorded, Refusal, Session};
 use crate::tree::Tree;
@@ -47,15 +46,15 @@ pub fn make_move(session: &mut dyn Session, what: Intervention<Tree>) -> Result<
 /// Completes a person's move by hand: timers that only pace sending expire, so that their messages wait in the inboxes.
 /// Each timeout is an ordinary intervention, so a link needs no rule to replay it. Returns their number.
 pub fn send_paced(session: &mut dyn Session) -> usize {
-    let protocol = session.scenario().protocol.clone();
-    if !is_by_hand(session) || !timers::of(&protocol).any(|timer| timer.only_paces) {
+    let about = session.about();
+    if !is_by_hand(session) || !about.all_timers().any(|timer| timer.only_paces) {
         return 0;
     }
     let mut count = 0;
     loop {
         let mut due = Vec::new();
         for node in session.nodes().into_iter().filter(|node| node.condition == Condition::Up) {
-            let pacing = node.timers.iter().filter(|timer| only_paces(&protocol, timer.name));
+            let pacing = node.timers.iter().filter(|timer| about.only_paces(timer.name));
             due.extend(pacing.map(|timer| (timer.due, node.id, timer.name)));
         }
         if due.is_empty() {
@@ -75,13 +74,7 @@ pub fn send_paced(session: &mut dyn Session) -> usize {
 /// Whether an intervention is a timeout of [`send_paced`]. It belongs to the move before it, and does not count as one.
 pub fn is_paced(session: &dyn Session, done: &Planned<Tree>) -> bool {
     let Intervention::Fire(_, Some(name)) = &done.what else { return false };
-    only_paces(&session.scenario().protocol, name)
-        && session.trace().is_by_hand(begun(done.when, session.trace()).events)
-}
-
-/// Whether a protocol's timer only paces its sending.
-pub fn only_paces(protocol: &str, timer: &str) -> bool {
-    timers::action(protocol, timer, None).is_some_and(|action| action.only_paces)
+    session.about().only_paces(name) && session.trace().is_by_hand(begun(done.when, session.trace()).events)
 }
 
 /// The messages that wait at the cursor, the oldest first. One that cannot arrive is lost by itself.

@@ -46,3 +46,20 @@ pub(crate) fn about_with(name: &str, script: Option<&str>) -> Option<&'static Ab
 pub(crate) fn design(name: &str, own: Option<&str>) -> Option<Arc<Design>> {
     script::design(own.or_else(|| Some(systems::find(name)?.script))?).ok()
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_bug_has_a_rule() {
+        for about in protocols() {
+            for bug in about.bugs {
+                assert!(bug.rule.is_some(), "{}: {}", about.name, bug.name);
+            }
+        }
+        for system in systems::SYSTEMS {
+            assert_eq!(Some(system.rules.len()), about(system.name).map(|it| it.bugs.len()), "{}", system.name);
+        }
+    }
+}

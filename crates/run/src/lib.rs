@@ -44,7 +44,6 @@ mod start;
 pub mod start_table;
 pub mod state;
 mod stored;
-pub mod timers;
 mod title;
 pub mod tolerance;
 pub mod transactions;

@@ -31,7 +31,7 @@ pub fn size(scenario: &Scenario) -> usize {
 /// Those who ask, as a rule: the clients, or where there is no such part, the first part. In a script, the nodes that
 /// handle requests.
 pub fn clients(about: &About, scenario: &Scenario) -> impl Iterator<Item = NodeId> {
-    let usual = about.parts.iter().position(|part| part.name == "client").unwrap_or(0);
+    let usual = about.parts.iter().position(|part| part.is_client).unwrap_or(0);
     let design = with_kinds(about, scenario).filter(|_| !about.ops.is_empty());
     let asks = |part| design.as_ref().map_or(part == usual, |it| about.ops.iter().any(|op| it.handles(part, op.name)));
     playing(about, scenario, asks).into_iter()

@@ -6,11 +6,11 @@
 use super::{Capabilities, start_table};
 use crate::arguments::Arguments;
 use crate::names::{clients, handlers};
-use crate::sandbox::{FirstRequest, Setup, is_sandbox, sandbox_like};
+use crate::sandbox::{is_sandbox, sandbox_like};
 use crate::session::{NodeNow, Recorded, Session};
 use crate::{Scenario, Tree, catalogue, form, gallery, open_unhashed};
 use netsplit_protocols::about::UNSUPPORTED;
-use netsplit_protocols::{Field, FieldKind, OpForm};
+use netsplit_protocols::{Field, FieldKind, FirstRequest, OpForm, Sandbox};
 use netsplit_script::{Domain, Value as ScriptValue};
 use netsplit_sim::card::Item;
 use netsplit_sim::{Condition, Fork, Intervention, NodeId, Prominence, Time};
@@ -75,7 +75,7 @@ impl Offers {
         let ops = session.about().ops.iter().enumerate();
         let taken = ops.filter(|(nth, _)| self.is_taken(session, node, *nth));
         let mut ready: Vec<_> = taken.map(|(_, op)| op).collect();
-        if !Setup::of(session.about().name).only_in_role.is_empty() {
+        if !session.about().sandbox.only_in_role.is_empty() {
             let nodes = session.nodes();
             ready.retain(|op| nodes.get(node.index()).is_some_and(|now| fits_role(session, op, now)));
         }
@@ -208,8 +208,8 @@ impl Offers {
 }
 
 /// The setup of a sandbox. Other scenarios have other nodes, and other things to show.
-fn sandbox_setup(session: &dyn Session) -> Setup {
-    if is_sandbox(session.scenario()) { Setup::of(session.about().name) } else { Setup::default() }
+fn sandbox_setup(session: &dyn Session) -> Sandbox {
+    if is_sandbox(session.scenario()) { session.about().sandbox } else { Sandbox::PLAIN }
 }
 
 /// Sends a request in a copy of a run.
@@ -239,7 +239,7 @@ fn reaction(started: &dyn Session, node: NodeId, request: Tree) -> Reaction {
 
 /// Whether a node has the role that a request needs, if it needs one.
 fn fits_role(session: &dyn Session, op: &OpForm, node: &NodeNow) -> bool {
-    let needed = Setup::of(session.about().name).only_in_role.iter().find(|(name, _)| *name == op.name);
+    let needed = session.about().sandbox.only_in_role.iter().find(|(name, _)| *name == op.name);
     needed.is_none_or(|(_, role)| node.face.as_ref().is_some_and(|face| face.role == *role))
 }
 

@@ -33,7 +33,7 @@ impl Rival {
             expect: Vec::new(),
             ..own.clone()
         };
-        let clients = |about: &'static About| about.parts.iter().find(|part| part.name == "client");
+        let clients = |about: &'static About| about.parts.iter().find(|part| part.is_client);
         if let (Some(ours), Some(theirs)) = (clients(run.about()), clients(about)) {
             next.nodes.insert(theirs.name.to_owned(), names::count(&own, ours));
         }

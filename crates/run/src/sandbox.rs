@@ -1,9 +1,7 @@
 //! A protocol's sandbox: its nodes on a plain network, with nothing planned.
 //!
-//! It is made from the protocol's first scenario, and `sandbox/setup.rs` lists what differs. `internal/offers.rs`
-//! finds the requests that a node serves, and `internal/timers.rs` says what timers do.
-
-mod setup;
+//! It is made from the protocol's first scenario, and [`About::sandbox`] says what differs. `offers.rs` finds the requests
+//! that a node serves.
 
 use crate::drawing::Annotations;
 use crate::drawing::is_textbook;
@@ -15,7 +13,6 @@ use crate::tree::Tree;
 use netsplit_protocols::About;
 use netsplit_protocols::picture::PictureKind;
 use netsplit_sim::{Intervention, Link, Time, told};
-pub(crate) use setup::{FirstRequest, Setup};
 
 /// A sandbox opens after at most so many events, even if it is so large that it is not ready then.
 const MOST_EVENTS_TO_READY: u32 = 20_000;
@@ -49,7 +46,7 @@ pub fn get_ready(session: &mut dyn Session) {
         return;
     }
     // A given start is what the person wants to see.
-    let ready_after = if has_start(scenario) { None } else { Setup::of(&scenario.protocol).ready_after };
+    let ready_after = if has_start(scenario) { None } else { session.about().sandbox.ready_after };
     let Some(after) = ready_after else {
         session.advance(Time::ZERO, MOST_EVENTS_TO_READY);
         return;
@@ -67,7 +64,7 @@ pub fn get_ready(session: &mut dyn Session) {
 /// A protocol's sandbox, made from its first scenario.
 pub(crate) fn sandbox_of(first: Scenario, about: &About) -> Scenario {
     let mut sandbox = sandbox_like(first, about);
-    let setup = Setup::of(about.name);
+    let setup = about.sandbox;
     sandbox.pace = setup.pace.unwrap_or(sandbox.pace);
     sandbox.until += setup.ready_after.unwrap_or_default();
     if !setup.changes.is_empty() {

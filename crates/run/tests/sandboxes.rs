@@ -5,7 +5,7 @@ use netsplit_run::by_hand::{is_paced, make_move, send_paced, waiting};
 use netsplit_run::names::request_name;
 use netsplit_run::offers::Offers;
 use netsplit_run::sandbox::{get_ready, sandbox_name};
-use netsplit_run::{Progress, Scenario, Session, Tree, catalogue, form, gallery, open, open_unhashed, timers};
+use netsplit_run::{Progress, Scenario, Session, Tree, catalogue, form, gallery, open, open_unhashed};
 use netsplit_sim::trace::What;
 use netsplit_sim::{Control, Intervention, NodeId, Prominence, Span};
 use serde_json::{Value, json};
@@ -235,9 +235,9 @@ fn every_timer_is_named_by_what_it_does() {
         lacking.extend(
             names
                 .into_iter()
-                .filter(|name| timers::action(protocol, name, None).is_none())
+                .filter(|name| run.about().timer_action(name, None).is_none())
                 .map(|name| (protocol, name)),
         );
     }
-    assert!(lacking.is_empty(), "add these to crates/run/src/timers.rs: {lacking:?}");
+    assert!(lacking.is_empty(), "add these to `timers` in their protocols' about.rs: {lacking:?}");
 }

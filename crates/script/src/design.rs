@@ -13,6 +13,8 @@ use std::sync::{Arc, OnceLock};
 
 /// The kind and the role of a node whose script names none.
 pub const NODE: &str = "node";
+/// The kind of nodes that are clients.
+pub(crate) const CLIENT: &str = "client";
 /// The name that the checker has for this model.
 pub(crate) const CAUSAL_CONVERGENCE: &str = "causal-convergence";
 /// The deadline of answers and of `eventually`, unless the script names another.

@@ -1,7 +1,7 @@
 //! Finds the moves with which a person has left what a protocol assumes. A failure after such a move says nothing about the
 //! protocol, so the verdict names the assumption and blames nobody.
 //!
-//! The assumptions are the scenario's `[tolerates]`, the order of its FIFO links, and those of `built_in.rs`. `faults.rs` judges
+//! The assumptions are the scenario's `[tolerates]`, the order of its FIFO links, and the protocol's own. `faults.rs` judges
 //! explicit faults as searches do. By hand, waiting is a fault without an intervention: `messages.rs` and `timers.rs` find those.
 //!
 //! A protocol also assumes that it has reached its state by itself. Nobody knows that of a given start.
@@ -106,7 +106,7 @@ fn breaches_by_moves(session: &dyn Session) -> Vec<Breach> {
 
 /// The planned faults after which an invariant promises nothing. Without them, a run in which nodes disagree would just "hold".
 fn suspending_faults(session: &dyn Session) -> Vec<Breach> {
-    if BuiltIn::of(session.scenario()).is_empty() || !session.violations().is_empty() {
+    if BuiltIn::of(session).is_empty() || !session.violations().is_empty() {
         return Vec::new();
     }
     let mut audit = Audit::new(session, 0);
@@ -148,7 +148,7 @@ struct Audit<'a> {
 
 impl<'a> Audit<'a> {
     fn new(session: &'a dyn Session, first: u32) -> Audit<'a> {
-        let built_in = BuiltIn::of(session.scenario());
+        let built_in = BuiltIn::of(session);
         let scenario = built_in.stated_in(session.scenario().clone());
         Audit { session, scenario, built_in, first, found: Vec::new() }
     }

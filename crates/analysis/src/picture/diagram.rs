@@ -20,7 +20,7 @@ const REQUESTS_TOLD: usize = 12;
 /// Whether a node is a client. The diagram shows its requests, and not its state.
 pub fn is_client(session: &dyn Session, node: NodeId) -> bool {
     let part = session.parts().get(node.index()).and_then(|part| session.about().parts.get(*part));
-    part.is_some_and(|part| part.name == "client")
+    part.is_some_and(|part| part.is_client)
 }
 
 /// The rows of cards whose changes a diagram shows.

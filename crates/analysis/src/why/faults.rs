@@ -18,7 +18,12 @@ pub fn fault_in_words(session: &dyn Session, fault: &FaultRow) -> Bilingual {
     let (node, to) = (nth(0), nth(1));
     let nodes = fault.aim.nodes.iter().map(|node| name(session, *node)).collect::<Vec<_>>().join(", ");
     let message = aimed_at(session, fault).unwrap_or_default();
-    let asks = fault.aim.nodes.first().is_some_and(|node| part(session, *node) == "client");
+    let asks = fault
+        .aim
+        .nodes
+        .first()
+        .and_then(|node| session.parts().get(node.index()))
+        .is_some_and(|part| session.about().parts.get(*part).is_some_and(|part| part.is_client));
     match fault.kind {
         InterventionKind::Crash => {
             unusual_crash(session, fault).unwrap_or_else(|| told!("{node} crashes", "{node} 崩溃"))

@@ -17,7 +17,7 @@ pub fn solve(
     out: &mut impl Write,
 ) -> Result<Option<String>, CommandError> {
     if let puzzle::RuleOff::Bug(bug) = puzzle.rule_off {
-        writeln!(out, "   rule off: {}", say(&puzzle::rule_text(bug, session.about().name)))?;
+        writeln!(out, "   rule off: {}", say(&bug.rule_text().localise()))?;
     }
     if let Some(breaks) = puzzle.breaks {
         writeln!(out, "   invariant: {}: {}", breaks.name, say(&breaks.statement.localise()))?;

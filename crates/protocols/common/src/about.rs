@@ -1,12 +1,12 @@
 //! A protocol's description as plain data. The page, the command and the searches are built from it.
 
+use crate::assumptions::Assumptions;
+use crate::sandbox::Sandbox;
+use crate::timer_action::TimerAction;
 use netsplit_sim::Span;
 
 pub use crate::scenario;
 pub use netsplit_text::{Words, words};
-
-/// Does nothing: every text holds its own Chinese. Programs of release e8a9767 may call it.
-pub fn bring_chinese(_lines: &'static str) {}
 
 /// The description of a protocol.
 #[derive(Debug)]
@@ -42,6 +42,19 @@ pub struct About {
     pub page: &'static str,
     /// Its scenarios for the gallery, in the order of showing: name (`leader-crash`) and scenario file.
     pub scenarios: &'static [(&'static str, &'static str)],
+    /// The names of the scenarios that the gallery shows after the first one and the sandbox, in the order in which one would
+    /// teach them. Each has notes, in the folder `notes` beside `scenarios`.
+    pub best_scenarios: &'static [&'static str],
+    /// What its timers do. The first one that fits counts.
+    pub timers: &'static [TimerAction],
+    /// The protocols that run inside it. It has their timers, too.
+    pub nested: &'static [&'static About],
+    /// How its sandbox differs from its first scenario.
+    pub sandbox: Sandbox,
+    /// What it assumes in a scenario without `[tolerates]`.
+    pub assumptions: Assumptions,
+    /// If it is also written as a script, the full name of that script's scenario. *Change a rule* edits that script.
+    pub textbook_script: Option<&'static str>,
 }
 
 impl About {
@@ -51,7 +64,7 @@ impl About {
         title: words("", ""),
         summary: words("", ""),
         source: "",
-        parts: &[Part { name: "node", prefix: "n", usual: 5, least: 1 }],
+        parts: &[Part { name: "node", prefix: "n", usual: 5, least: 1, is_client: false }],
         roles: &[],
         invariants: &[],
         bugs: &[],
@@ -62,7 +75,38 @@ impl About {
         liars: None,
         page: "",
         scenarios: &[],
+        best_scenarios: &[],
+        timers: &[],
+        nested: &[],
+        sandbox: Sandbox::PLAIN,
+        assumptions: Assumptions::NONE,
+        textbook_script: None,
     };
+
+    /// The bugs that have words for their rules. *Try to break it* offers these.
+    pub fn bugs_with_rules(&self) -> impl Iterator<Item = &'static Bug> {
+        self.bugs.iter().filter(|bug| bug.rule.is_some())
+    }
+
+    /// Whether one of its bugs has words for its rule.
+    pub fn has_rules(&self) -> bool {
+        self.bugs_with_rules().next().is_some()
+    }
+
+    /// The timers of the nested protocols, and then its own.
+    pub fn all_timers(&self) -> impl Iterator<Item = &'static TimerAction> {
+        self.nested.iter().flat_map(|nested| nested.timers).chain(self.timers)
+    }
+
+    /// What the timer of this name does at a node with this role.
+    pub fn timer_action(&self, name: &str, role: Option<&str>) -> Option<&'static TimerAction> {
+        self.all_timers().find(|timer| timer.name == name && timer.role.is_none_or(|only| Some(only) == role))
+    }
+
+    /// Whether the timer of this name only paces sending.
+    pub fn only_paces(&self, timer: &str) -> bool {
+        self.timer_action(timer, None).is_some_and(|action| action.only_paces)
+    }
 }
 
 /// How many liars a protocol tolerates.
@@ -85,6 +129,8 @@ pub struct Part {
     pub usual: u16,
     /// The least number of such nodes.
     pub least: u16,
+    /// Whether these nodes are clients, which send requests to the others.
+    pub is_client: bool,
 }
 
 /// A role that a face can show.
@@ -110,14 +156,23 @@ pub struct Invariant {
 }
 
 /// A rule that can be broken on purpose.
-#[derive(Debug)]
+#[derive(PartialEq, Eq, Debug)]
 pub struct Bug {
     /// Its name: `vote-not-durable`.
     pub name: &'static str,
+    /// The rule that it switches off, as an instruction to a node. People's own scripts have no words for it.
+    pub rule: Option<Words>,
     /// What goes wrong in the code.
     pub what: Words,
     /// The name of the invariant that it violates.
     pub breaks: &'static str,
+}
+
+impl Bug {
+    /// The rule that it switches off. Without words for that, its name stands for the rule.
+    pub fn rule_text(&self) -> Words {
+        self.rule.unwrap_or(words(self.name, self.name))
+    }
 }
 
 /// A line of the pseudo-code.

@@ -2,7 +2,7 @@
 
 use super::declared::Owner;
 use super::{Read, Reader};
-use crate::design::{Design, NodeKind};
+use crate::design::{CLIENT, Design, NodeKind};
 use crate::intern::{lasting, lasting_list};
 use crate::mistake::Mistake;
 use crate::program::Shown;
@@ -67,7 +67,7 @@ impl Reader<'_> {
 
     /// What the names of a kind's nodes begin with: as few of its letters as no kind above has. Clients are c1, c2...
     fn prefix(&self, name: &str) -> &'static str {
-        let has_clients = name != "client" && self.outline.kinds.iter().any(|kind| kind.name == "client");
+        let has_clients = name != CLIENT && self.outline.kinds.iter().any(|kind| kind.name == CLIENT);
         let is_free = |prefix: &&str| {
             let is_taken = self.design.kinds.iter().any(|kind| kind.prefix == *prefix) || has_clients && *prefix == "c";
             !is_taken && !prefix.ends_with(|c: char| c.is_ascii_digit())

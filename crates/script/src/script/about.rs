@@ -2,6 +2,7 @@
 //! script text keeps one until the program ends: a few kilobytes for each version that the user tries.
 
 use super::judge::NO_MISTAKES;
+use crate::design::CLIENT;
 use crate::intern::translated;
 use crate::parameter::{Container, NodeParameter};
 use crate::{Design, NODE, lasting};
@@ -24,7 +25,7 @@ pub const ABOUT: About = About {
         "用几行类似伪代码的文字写出节点的行为，看它运行，也看它出错。",
     ),
     source: "You",
-    parts: &[Part { name: "node", prefix: "n", usual: 5, least: 1 }],
+    parts: &[Part { name: "node", prefix: "n", usual: 5, least: 1, is_client: false }],
     roles: &[ROLE],
     invariants: &[NO_MISTAKE, BOUNDED],
     bugs: &[],
@@ -32,9 +33,18 @@ pub const ABOUT: About = About {
     ops: kv::OPS,
     measures: &[],
     settles: Span::secs(2),
-    liars: None,
-    page: "",
     scenarios: super::starts::SCENARIOS,
+    best_scenarios: &[
+        "cache-order",
+        "outbox",
+        "late-cancel",
+        "clock-steps-back",
+        "retry-jitter",
+        "consumer-rebalance",
+        "producer-retries",
+        "lock-failover",
+    ],
+    ..About::PLAIN
 };
 
 const ROLE: Role = Role { name: NODE, word: words("node", "节点"), letter: "N" };
@@ -92,6 +102,7 @@ fn described(design: &Design, exam: Option<&Design>) -> About {
         prefix: it.prefix,
         usual: it.usual,
         least: it.usual.min(1),
+        is_client: it.name == CLIENT,
     });
     // Clients know a request by the exam's names, even while the script has no handler for it.
     let declared = exam.iter().flat_map(|exam| &exam.exam_requests).map(|it| (it.name, it.fields));
@@ -102,7 +113,12 @@ fn described(design: &Design, exam: Option<&Design>) -> About {
     let deadline = deadlines.chain(design.answers_within).max().unwrap_or_default();
     About {
         parts: lasting_slice(parts),
-        bugs: lasting_slice(design.bugs.iter().map(|bug| Bug { name: bug.name, what: bug.what, breaks: bug.breaks })),
+        bugs: lasting_slice(design.bugs.iter().map(|bug| Bug {
+            name: bug.name,
+            rule: None,
+            what: bug.what,
+            breaks: bug.breaks,
+        })),
         settles: ABOUT.settles.max(deadline.scale(2, 1)),
         roles: lasting_slice(kinds.chain(roles.map(role))),
         invariants: lasting_slice(invariants),
@@ -110,6 +126,7 @@ fn described(design: &Design, exam: Option<&Design>) -> About {
         ops: lasting_slice(requests.map(|(_, (name, fields))| op(name, fields, design, exam))),
         measures: lasting_slice(design.measured.iter().copied().map(measure)),
         scenarios: &[],
+        best_scenarios: &[],
         ..ABOUT
     }
 }

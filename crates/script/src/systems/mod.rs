@@ -9,7 +9,7 @@ mod sentence;
 use crate::script::PROTOCOL as SCRIPT;
 use netsplit_common::any::{AnyProtocol, Obstacle, Outset};
 use netsplit_common::start::{Form, Given, Review, Unfit, WrongCell};
-use netsplit_common::{About, Cast, Impossible, Invariant, OpForm, Role, Words, words};
+use netsplit_common::{About, Bug, Cast, Impossible, Invariant, OpForm, Role, Sandbox, TimerAction, Words, words};
 use sentence::{Sentence, narrated};
 use serde_json::{Value as Json, json};
 use std::sync::LazyLock;
@@ -31,6 +31,14 @@ pub struct System {
     pub labels: &'static [Words],
     /// As [`About::scenarios`].
     pub scenarios: &'static [(&'static str, &'static str)],
+    /// As [`About::best_scenarios`].
+    pub best_scenarios: &'static [&'static str],
+    /// The name of each bug, with its [rule](Bug::rule).
+    pub rules: &'static [(&'static str, Words)],
+    /// As [`About::timers`].
+    pub timers: &'static [TimerAction],
+    /// As [`About::sandbox`].
+    pub sandbox: Sandbox,
     /// What is told when its lines run.
     pub(crate) sentences: &'static [Sentence],
 }
@@ -102,6 +110,8 @@ impl System {
         let ops = own.ops.iter().map(|op| OpForm { word: word(op.name, op.word), ..*op });
         let invariants = own.invariants.iter().map(|invariant| Invariant { source: self.source, ..*invariant });
         let measures = own.measures.iter().map(|it| netsplit_common::Measure { word: word(it.name, it.word), ..*it });
+        let rule = |bug: &Bug| self.rules.iter().find(|(name, _)| *name == bug.name).map(|(_, rule)| *rule);
+        let bugs = own.bugs.iter().map(|bug| Bug { rule: rule(bug), ..*bug });
         About {
             name: self.name,
             title: self.title,
@@ -112,7 +122,11 @@ impl System {
             invariants: invariants.collect::<Vec<_>>().leak(),
             measures: measures.collect::<Vec<_>>().leak(),
             lines: narrated(own.lines, &design.program, self.sentences).leak(),
+            bugs: bugs.collect::<Vec<_>>().leak(),
             scenarios: self.scenarios,
+            best_scenarios: self.best_scenarios,
+            timers: self.timers,
+            sandbox: self.sandbox,
             ..*own
         }
     }

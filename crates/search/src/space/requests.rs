@@ -88,7 +88,7 @@ impl Requests {
     pub(crate) fn sample(about: &'static About, scenario: &Scenario, count: u8) -> Requests {
         // Nodes that are only clients are all alike, so it is enough that they take turns.
         let is_built_in = !Capabilities::of(scenario).can_edit_source;
-        let has_clients = is_built_in && about.parts.iter().any(|part| part.name == "client");
+        let has_clients = is_built_in && about.parts.iter().any(|part| part.is_client);
         let most = if has_clients { 1 } else { MOST_ALTERNATIVES / usize::from(count.max(1)) };
         Requests::with_alternatives(about, scenario, count, most)
     }

@@ -8,7 +8,7 @@ use crate::app::state::State;
 use crate::app::state::playing::run::CurrentRun;
 use crate::app::state::searches::break_rule::{Phase, RuleTrial, Source};
 use crate::app::state::shell::ui::{Place, Small, Text, was_open};
-use netsplit_analysis::{BugRule, bug_rules};
+use netsplit_protocols::Bug;
 use netsplit_run::{Prose, Scenario};
 use netsplit_script::Changed;
 use netsplit_search::hunt::{scenario_of_bug, without_bug};
@@ -41,7 +41,7 @@ pub(crate) fn open(app: &App) {
     }
     let has_panel = {
         let State { run, lesson, ui, .. } = &*app.state();
-        !bug_rules(run.about().name).is_empty() && lesson.is_none() && !ui.embedded && !ui.presenting
+        run.about().has_rules() && lesson.is_none() && !ui.embedded && !ui.presenting
     };
     if !has_panel {
         return hunt::open(app);
@@ -60,7 +60,7 @@ pub(crate) fn close(app: &App) {
 }
 
 /// Searches for a run that fails without a rule. From the replay of such a run, it goes back to that run.
-pub(crate) fn switch_off(app: &App, rule: &'static BugRule) {
+pub(crate) fn switch_off(app: &App, rule: &'static Bug) {
     let is_searching = app.change(|State { run, rule_trial, hunt, .. }| {
         hunt.stop();
         run.set_playing(false);
@@ -99,12 +99,12 @@ pub(crate) fn show_failure(app: &App) {
     let failing = app.change(|State { run, rule_trial, .. }| {
         let trial = rule_trial.as_mut()?;
         trial.stop();
-        let rule = trial.rule.text;
+        let rule = trial.rule.rule_text();
         let failing = match trial.failing.take() {
             Some((found, source @ Source::Search(_))) => {
                 (titled(found, told!([rule], "Rule off: {rule}", "关闭规则：{rule}"), FOUND), source)
             }
-            _ => (scenario_of_bug(run.about().name, trial.rule.bug)?, Source::Gallery),
+            _ => (scenario_of_bug(run.about().name, trial.rule.name)?, Source::Gallery),
         };
         Some((trial.failing.insert(failing).0.clone(), trial.notes.clone()))
     });
@@ -117,7 +117,7 @@ pub(crate) fn show_failure(app: &App) {
 }
 
 /// Ends a search without the rule, or else replays the open run with the rule, and with all that was done to that run.
-pub(crate) fn switch_on(app: &App, rule: &'static BugRule) {
+pub(crate) fn switch_on(app: &App, rule: &'static Bug) {
     let idle_until = idle_until(&app.state().run);
     let replay = app.change(|State { run, rule_trial, .. }| {
         if rule_trial.take_if(|trial| trial.is_searching()).is_some() {
@@ -141,9 +141,10 @@ pub(crate) fn finish_replay(app: &App) {
     app.stage().borrow_mut().show_whole();
 }
 
-fn replay_of(run: &CurrentRun, &BugRule { bug, text }: &BugRule) -> Scenario {
+fn replay_of(run: &CurrentRun, rule: &Bug) -> Scenario {
+    let text = rule.rule_text();
     let session = run.session();
-    let mut scenario = without_bug(session.scenario().clone().with_deeds(session.interventions()), bug);
+    let mut scenario = without_bug(session.scenario().clone().with_deeds(session.interventions()), rule.name);
     // They describe the run with the bug, such as who leads in it.
     scenario.expect.clear();
     scenario.until = scenario.until.max(session.recorded_until());

@@ -39,7 +39,7 @@ const SEE_STORY: Words = words("See the story", "查看故障经过");
 
 pub(crate) fn guide(app: &App) -> Content {
     let state = app.state();
-    let Some(rule) = front_page::rule(&state.run).map(|it| it.text) else { return Content::default() };
+    let Some(rule) = front_page::rule(&state.run).and_then(|bug| bug.rule) else { return Content::default() };
     let progress = Progress::of(&state);
     let (next, sentence) = match progress {
         Progress::Arrived => (

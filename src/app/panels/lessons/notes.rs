@@ -16,7 +16,6 @@ use crate::app::panels::widgets::markdown::with_code;
 use crate::app::state::State;
 use crate::app::state::playing::run::CurrentRun;
 use crate::locale::{Language, word};
-use netsplit_analysis::bug_rules;
 use netsplit_run::edits::Edit;
 use netsplit_sim::card::Item;
 use netsplit_teaching::lesson::notes::{PlacedNote, RowChange};
@@ -69,9 +68,9 @@ pub(crate) fn guide(app: &App) -> Content {
 fn changed_rules(app: &App) -> Html {
     let run = &app.state().run;
     let mut all = run.told_find().map(|find| find.edits.clone()).unwrap_or_default();
-    for rule in bug_rules(run.about().name) {
-        if run.session().scenario().bugs.iter().any(|bug| bug == rule.bug) {
-            all.push(Edit { line: 1, was: vec![app.say(rule.text).to_owned()], now: Vec::new() });
+    for rule in run.about().bugs_with_rules() {
+        if run.session().scenario().bugs.iter().any(|bug| bug == rule.name) {
+            all.push(Edit { line: 1, was: vec![app.say(rule.rule_text()).to_owned()], now: Vec::new() });
         }
     }
     edits(app, &all)
@@ -83,7 +82,7 @@ fn try_again(app: &App) -> Html {
     let (label, onclick) = match state.run.capabilities().can_edit_source {
         _ if state.ui.is_bare() => return Html::default(),
         true => (EDIT_AGAIN, act(app, change_rule::edit_again)),
-        false if bug_rules(state.run.about().name).is_empty() => return Html::default(),
+        false if !state.run.about().has_rules() => return Html::default(),
         false => (OTHER_RULES, act(app, break_rule::open)),
     };
     html! { <button type="button" class="button" data-action="edit-again" {onclick}>{ app.say(label) }</button> }

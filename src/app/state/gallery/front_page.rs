@@ -2,7 +2,7 @@
 
 use crate::app::state::State;
 use crate::app::state::playing::run::CurrentRun;
-use netsplit_analysis::{BugRule, bug_rules};
+use netsplit_protocols::Bug;
 use netsplit_run::{Scenario, file, gallery};
 use netsplit_sim::{NodeId, Span, Time};
 
@@ -18,13 +18,13 @@ pub(crate) fn run() -> Option<CurrentRun> {
 }
 
 /// The rule that the second step switches off.
-pub(crate) fn rule(run: &CurrentRun) -> Option<&'static BugRule> {
-    bug_rules(run.about().name).first()
+pub(crate) fn rule(run: &CurrentRun) -> Option<&'static Bug> {
+    run.about().bugs_with_rules().next()
 }
 
 /// The prepared run that fails without that rule. Its notes tell how.
 pub(crate) fn failure(run: &CurrentRun) -> Option<Scenario> {
-    gallery::find(&format!("{}/{}", run.about().name, rule(run)?.bug))
+    gallery::find(&format!("{}/{}", run.about().name, rule(run)?.name))
 }
 
 /// How far the visitor has come. It follows from the run, so an undo goes back a step.

@@ -3,7 +3,6 @@
 use super::describe;
 use super::run::CurrentRun;
 use crate::locale::Language;
-use netsplit_run::timers;
 use netsplit_sim::NodeId;
 use netsplit_text::told;
 
@@ -11,7 +10,7 @@ use netsplit_text::told;
 pub(crate) fn timer_action(run: &CurrentRun, node: NodeId, name: &'static str, language: Language) -> String {
     let nodes = run.session().nodes();
     let role = nodes.get(node.index()).and_then(|now| now.face.as_ref()).map(|face| face.role);
-    if let Some(action) = timers::action(&run.session().scenario().protocol, name, role) {
+    if let Some(action) = run.about().timer_action(name, role) {
         return language.of(action.words).to_owned();
     }
     // Only its author knows what a timer of their own script does.

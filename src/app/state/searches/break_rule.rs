@@ -5,7 +5,7 @@
 use crate::app::browser::worker_client::{WorkerClient, WorkerMessage};
 use crate::app::state::playing::run::CurrentRun;
 use crate::worker::{BugTask, FindNews, WorkerError};
-use netsplit_analysis::BugRule;
+use netsplit_protocols::Bug;
 use netsplit_run::Scenario;
 use netsplit_run::link::decode;
 use netsplit_search::hunt::BugReport;
@@ -15,7 +15,7 @@ const PROGRESS_EVERY: f64 = 150.0;
 
 /// What was done with the rule that was switched last.
 pub(crate) struct RuleTrial {
-    pub rule: &'static BugRule,
+    pub rule: &'static Bug,
     /// The runs that were tried, and their events.
     pub runs: u64,
     pub events: u64,
@@ -50,7 +50,7 @@ pub(crate) enum Phase<'a> {
 
 impl RuleTrial {
     /// A trial in which nothing was done yet.
-    pub fn new(rule: &'static BugRule) -> RuleTrial {
+    pub fn new(rule: &'static Bug) -> RuleTrial {
         RuleTrial {
             rule,
             runs: 0,
@@ -66,10 +66,10 @@ impl RuleTrial {
     }
 
     /// Starts the search. It has one worker, so that everybody gets the same run.
-    pub fn search(protocol: &str, rule: &'static BugRule) -> RuleTrial {
+    pub fn search(protocol: &str, rule: &'static Bug) -> RuleTrial {
         let mut worker = WorkerClient::spawn();
         if let Some(worker) = &mut worker {
-            worker.give(&BugTask { protocol: protocol.to_owned(), bug: rule.bug.to_owned() });
+            worker.give(&BugTask { protocol: protocol.to_owned(), bug: rule.name.to_owned() });
         }
         RuleTrial { error: worker.is_none().then_some(WorkerError::NotStarted), worker, ..RuleTrial::new(rule) }
     }

@@ -253,7 +253,7 @@ impl Fitter<'_> {
     fn down(&self) -> String {
         let (about, lang) = (self.glance.session.about(), self.glance.lang);
         let part = about.parts.get(self.glance.session.parts()[self.now.id.index()]).map(|part| part.name);
-        let has_parts = about.parts.iter().filter(|part| part.name != "client").count() > 1;
+        let has_parts = about.parts.iter().filter(|part| !part.is_client).count() > 1;
         let role = about.roles.iter().find(|role| has_parts && self.symbol == Symbol::Plain && Some(role.name) == part);
         let down = wording::say(lang, Term::Down);
         let named = role.filter(|_| !self.data.is_outdated && self.glance.now.direction().shows_roles());

@@ -1,5 +1,6 @@
 //! The catalogue description of causal broadcast: roles, invariants, bugs and scenarios.
 
+use netsplit_common::TimerAction;
 use netsplit_common::about::{About, Bug, Field, FieldKind, Invariant, Measure, OpForm, Part, Role, scenario, words};
 use netsplit_sim::Span;
 
@@ -12,7 +13,7 @@ pub const ABOUT: About = About {
         "每个进程向其他所有进程广播，任何回答都不会先于它的提问交付。",
     ),
     source: "Birman, Schiper, Stephenson: Lightweight Causal and Atomic Group Multicast, 1991",
-    parts: &[Part { name: "process", prefix: "n", usual: 4, least: 1 }],
+    parts: &[Part { name: "process", prefix: "n", usual: 4, least: 1, is_client: false }],
     roles: &[
         Role { name: "process", word: words("process", "进程"), letter: "P" },
         Role { name: "holding", word: words("holding back", "扣留中"), letter: "H" },
@@ -38,11 +39,19 @@ pub const ABOUT: About = About {
     bugs: &[
         Bug {
             name: "deliver-on-receipt",
+            rule: Some(words(
+                "Hold a post back until those that it builds on are delivered",
+                "消息所依据的内容交付后才交付它",
+            )),
             what: words("A post is delivered as soon as it arrives.", "消息一到就交付。"),
             breaks: "causal-delivery",
         },
         Bug {
             name: "merged-too-early",
+            rule: Some(words(
+                "Update the vector when a post is delivered, not when it arrives",
+                "在消息交付时更新向量，而不是到达时",
+            )),
             what: words(
                 "When a post arrives, the posts that it builds on count as delivered at once. So it is delivered too early, and they never are.",
                 "消息到达时，立即把它所依据的内容计为已交付：于是它被过早交付，而它所依据的消息永远不会交付。",
@@ -67,8 +76,6 @@ pub const ABOUT: About = About {
         },
     ],
     settles: Span::secs(8),
-    liars: None,
-    page: "",
     scenarios: &[
         scenario!("overview"),
         scenario!("calm"),
@@ -79,4 +86,7 @@ pub const ABOUT: About = About {
         scenario!("deliver-on-receipt"),
         scenario!("merged-too-early"),
     ],
+    best_scenarios: &["no-order-needed", "deliver-on-receipt"],
+    timers: &[TimerAction::new("act", "do something at random", "随机行动"), TimerAction::resends("resend")],
+    ..About::PLAIN
 };

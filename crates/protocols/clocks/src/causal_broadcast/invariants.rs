@@ -174,7 +174,8 @@ impl Invariants {
         };
         let overdue = |(_, post): &(Key, &Posted)| now > since.max(post.at) + patience;
         let Some((key, post)) = world.ids().filter_map(missing).find(overdue) else { return Ok(()) };
-        if world.view(node).is_some_and(|it| textbook::is_assumption_broken(it.settings().bugs, scene.trace)) {
+        if world.view(node).is_some_and(|it| it.settings().config.textbook && textbook::has_lost_messages(scene.trace))
+        {
             return Ok(());
         }
         let evidence = vec![

@@ -1,7 +1,6 @@
 //! The process: broadcasts posts, and holds back received ones until their causes are delivered.
 
 use super::{Bug, CausalBroadcast, Line, Op, Post, Ret, Settings, Text, Timer, Vector};
-use crate::textbook;
 use netsplit_common::narration::causes;
 use netsplit_common::picture::mention;
 use netsplit_common::shared::channel::{Channels, Packet};
@@ -137,7 +136,7 @@ impl Process<CausalBroadcast> for CausalProcess {
 
 impl CausalProcess {
     fn is_textbook(&self) -> bool {
-        textbook::is_on(self.settings.bugs)
+        self.settings.config.textbook
     }
 
     fn is_broken(&self, bug: Bug) -> bool {

@@ -1,5 +1,6 @@
 //! The catalogue description of Chandy-Lamport snapshots: roles, invariants, bugs and scenarios.
 
+use netsplit_common::TimerAction;
 use netsplit_common::about::{About, Bug, Field, FieldKind, Invariant, Measure, OpForm, Part, Role, scenario, words};
 use netsplit_sim::Span;
 
@@ -12,7 +13,7 @@ pub const ABOUT: About = About {
         "银行不停业就能清点全部资金：沿一个一致切面，记录每个分行的状态和途中的钱。",
     ),
     source: "Chandy, Lamport: Distributed Snapshots: Determining Global States of Distributed Systems, 1985",
-    parts: &[Part { name: "branch", prefix: "n", usual: 4, least: 1 }],
+    parts: &[Part { name: "branch", prefix: "n", usual: 4, least: 1, is_client: false }],
     roles: &[
         Role { name: "branch", word: words("branch", "分行"), letter: "B" },
         Role { name: "recording", word: words("recording channels", "正在记录信道"), letter: "R" },
@@ -46,6 +47,7 @@ pub const ABOUT: About = About {
     bugs: &[
         Bug {
             name: "marker-not-first",
+            rule: Some(words("Send the markers before any other message", "先发送标记，再发送其他消息")),
             what: words(
                 "Markers are sent after the next transfer instead of before anything else.",
                 "标记在下一笔转账之后才发送，而不是先于一切。",
@@ -54,11 +56,13 @@ pub const ABOUT: About = About {
         },
         Bug {
             name: "channel-dropped",
+            rule: Some(words("Record the money in transit", "记录途中的钱")),
             what: words("Money in transit is not recorded.", "不记录途中的钱。"),
             breaks: "total-recorded",
         },
         Bug {
             name: "not-fifo",
+            rule: Some(words("Keep messages in order on each channel", "每条信道都保持消息顺序")),
             what: words(
                 "Channels do not keep the order: money and markers overtake each other.",
                 "信道不保序：钱会超过标记，标记也会超过钱。",
@@ -93,8 +97,6 @@ pub const ABOUT: About = About {
         Measure { name: "in-channels", word: words("money in transit", "在途的钱"), unit: words("", "") },
     ],
     settles: Span::secs(12),
-    liars: None,
-    page: "",
     scenarios: &[
         scenario!("overview"),
         scenario!("calm"),
@@ -107,6 +109,9 @@ pub const ABOUT: About = About {
         scenario!("channel-dropped"),
         scenario!("not-fifo"),
     ],
+    best_scenarios: &["never-was", "channel-dropped", "not-fifo"],
+    timers: &[TimerAction::new("act", "do something at random", "随机行动"), TimerAction::resends("resend")],
+    ..About::PLAIN
 };
 
 /// The labels at nodes that only this protocol uses.

@@ -1,7 +1,6 @@
 //! A branch of the bank: transfers money and takes part in snapshots.
 
 use super::{Body, Bug, ChandyLamport, Line, Money, Op, Ret, Settings, Snapshot, Timer};
-use crate::textbook;
 use netsplit_common::narration::causes;
 use netsplit_common::shared::channel::{Channels, Packet};
 use netsplit_sim::card::Card;
@@ -158,7 +157,7 @@ impl Process<ChandyLamport> for Branch {
 
 impl Branch {
     fn is_textbook(&self) -> bool {
-        textbook::is_on(self.settings.bugs)
+        self.settings.config.textbook
     }
 
     fn is_broken(&self, bug: Bug) -> bool {

@@ -228,7 +228,7 @@ impl Invariants {
             cuts.get(&node).is_some_and(open)
         };
         let Some((snapshot, cuts)) = self.cuts.iter().find(overdue) else { return Ok(()) };
-        if textbook::is_assumption_broken(branch.settings().bugs, scene.trace) {
+        if branch.settings().config.textbook && textbook::has_lost_messages(scene.trace) {
             return Ok(());
         }
         let name = name(*snapshot);

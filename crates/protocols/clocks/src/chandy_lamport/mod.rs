@@ -143,11 +143,19 @@ pub struct Config {
     pub act: (Span, Span),
     /// How long until what has no receipt is sent again.
     pub resend: Span,
+    /// Whether only the events happen that textbooks draw.
+    pub textbook: bool,
 }
 
 impl Default for Config {
     fn default() -> Config {
-        Config { money: 100, spontaneous: true, act: (Span::millis(20), Span::millis(120)), resend: Span::millis(150) }
+        Config {
+            money: 100,
+            spontaneous: true,
+            act: (Span::millis(20), Span::millis(120)),
+            resend: Span::millis(150),
+            textbook: false,
+        }
     }
 }
 
@@ -172,8 +180,7 @@ pub struct Settings {
     pub bugs: Bugs,
 }
 
-/// The protocol with its types erased, for the catalogue.
-pub static PROTOCOL: netsplit_common::any::AnyProtocol = crate::textbook::with_setting::<ChandyLamport>();
+netsplit_common::register!(ChandyLamport);
 
 impl netsplit_common::Entry for ChandyLamport {
     const ABOUT: &'static About = &ABOUT;

@@ -1,6 +1,7 @@
 //! The catalogue description of clock synchronisation: roles, invariants, bugs and scenarios.
 
 use netsplit_common::about::{About, Bug, Invariant, Measure, OpForm, Part, Role, scenario, words};
+use netsplit_common::{Sandbox, TimerAction};
 use netsplit_sim::Span;
 
 /// Clock synchronisation, described.
@@ -13,8 +14,8 @@ pub const ABOUT: About = About {
     ),
     source: "Cristian 1989; Gusella, Zatti 1989 (Berkeley); Mills 1991 (NTP)",
     parts: &[
-        Part { name: "server", prefix: "s", usual: 1, least: 1 },
-        Part { name: "client", prefix: "c", usual: 3, least: 0 },
+        Part { name: "server", prefix: "s", usual: 1, least: 1, is_client: false },
+        Part { name: "client", prefix: "c", usual: 3, least: 0, is_client: true },
     ],
     roles: &[
         Role { name: "server", word: words("time server", "时间服务器"), letter: "S" },
@@ -56,6 +57,10 @@ pub const ABOUT: About = About {
     bugs: &[
         Bug {
             name: "round-trip-not-halved",
+            rule: Some(words(
+                "Add only half of the round trip to the server's time",
+                "只把往返时间的一半加到服务器的时间上",
+            )),
             what: words(
                 "The whole round trip is added to the server's time, as if the answer alone had taken that long.",
                 "把整个往返时间加到服务器的时间上，仿佛全部都花在回程。",
@@ -64,6 +69,7 @@ pub const ABOUT: About = About {
         },
         Bug {
             name: "adjusts-backwards",
+            rule: Some(words("Never set a clock back", "绝不把时钟往回拨")),
             what: words("A clock that is ahead is set back at once.", "超前的时钟被立即往回拨。"),
             breaks: "never-backwards",
         },
@@ -79,8 +85,6 @@ pub const ABOUT: About = About {
         unit: words("µs", "µs"),
     }],
     settles: Span::ZERO,
-    liars: None,
-    page: "",
     scenarios: &[
         scenario!("overview"),
         scenario!("calm"),
@@ -94,7 +98,24 @@ pub const ABOUT: About = About {
         scenario!("round-trip-not-halved"),
         scenario!("adjusts-backwards"),
     ],
+    best_scenarios: &["server-gone", "lopsided", "round-trip-not-halved", "adjusts-backwards", "berkeley"],
+    timers: &[
+        TimerAction::new("sync", "ask for the time", "询问时间"),
+        TimerAction::new("settle", "average the clocks", "对时钟取平均"),
+    ],
+    sandbox: Sandbox { changes: SANDBOX_CHANGES, ready_after: Some(Span::ZERO), ..Sandbox::PLAIN },
+    ..About::PLAIN
 };
+
+/// Clocks that are right have nothing to synchronise. They drift, so there is always something to correct.
+const SANDBOX_CHANGES: &str = r#"
+config = { period = "400ms" }
+timeline = [
+    { at = "0ms", clock = "s1", offset = "40ms" },
+    { at = "0ms", clock = "c1", offset = "80ms", drift = "50000ppm" },
+    { at = "0ms", clock = "c2", drift = "-50000ppm" },
+]
+"#;
 
 /// The labels at nodes that only this protocol uses.
 pub(super) const LABELS: &[netsplit_common::Words] =

@@ -1,5 +1,6 @@
 //! The catalogue description of Lamport clocks: roles, invariants, bugs and scenarios.
 
+use netsplit_common::TimerAction;
 use netsplit_common::about::{About, Bug, Field, FieldKind, Invariant, Measure, OpForm, Part, Role, scenario, words};
 use netsplit_sim::Span;
 
@@ -12,7 +13,7 @@ pub const ABOUT: About = About {
         "每个进程一个计数器，绝不与因果相矛盾；再由它得到所有广播的全序。",
     ),
     source: "Lamport: Time, Clocks, and the Ordering of Events in a Distributed System, 1978",
-    parts: &[Part { name: "process", prefix: "n", usual: 3, least: 1 }],
+    parts: &[Part { name: "process", prefix: "n", usual: 3, least: 1, is_client: false }],
     roles: &[Role { name: "process", word: words("process", "进程"), letter: "P" }],
     invariants: &[
         Invariant {
@@ -35,6 +36,10 @@ pub const ABOUT: About = About {
     bugs: &[
         Bug {
             name: "no-max-on-receive",
+            rule: Some(words(
+                "Move the clock past that of each received message",
+                "收到消息时，把时钟调到大于消息的时钟",
+            )),
             what: words(
                 "The receiver ignores the message's clock and counts only its own events.",
                 "忽略收到的时钟：接收者只数自己的事件。",
@@ -43,6 +48,7 @@ pub const ABOUT: About = About {
         },
         Bug {
             name: "no-tick-on-send",
+            rule: Some(words("Advance the clock when you send", "发送时推进时钟")),
             what: words(
                 "Sending does not count as an event: it has the clock of the previous one.",
                 "发送不计为事件：它与前一个事件的时钟相同。",
@@ -51,6 +57,7 @@ pub const ABOUT: About = About {
         },
         Bug {
             name: "tie-broken-differently",
+            rule: Some(words("Break ties in the same way at every process", "时钟相等时，所有进程按同一规则排序")),
             what: words(
                 "If clocks are equal, the first process prefers the higher number, and all others the lower one.",
                 "时钟相等时，第一个进程优先编号大的，而其他进程优先编号小的。",
@@ -85,8 +92,6 @@ pub const ABOUT: About = About {
         },
     ],
     settles: Span::ZERO,
-    liars: None,
-    page: "",
     scenarios: &[
         scenario!("overview"),
         scenario!("calm"),
@@ -98,4 +103,7 @@ pub const ABOUT: About = About {
         scenario!("no-tick-on-send"),
         scenario!("tie-broken-differently"),
     ],
+    best_scenarios: &["figure-1", "total-order", "no-max-on-receive"],
+    timers: &[TimerAction::new("act", "do something at random", "随机行动"), TimerAction::resends("resend")],
+    ..About::PLAIN
 };

@@ -175,11 +175,18 @@ pub struct Config {
     pub act: (Span, Span),
     /// How long until what has no receipt is sent again.
     pub resend: Span,
+    /// Whether only the events happen that textbooks draw.
+    pub textbook: bool,
 }
 
 impl Default for Config {
     fn default() -> Config {
-        Config { spontaneous: true, act: (Span::millis(100), Span::millis(400)), resend: Span::millis(150) }
+        Config {
+            spontaneous: true,
+            act: (Span::millis(100), Span::millis(400)),
+            resend: Span::millis(150),
+            textbook: false,
+        }
     }
 }
 
@@ -204,8 +211,7 @@ pub struct Settings {
     pub bugs: Bugs,
 }
 
-/// The protocol with its types erased, for the catalogue.
-pub static PROTOCOL: netsplit_common::any::AnyProtocol = crate::textbook::with_setting::<LamportClock>();
+netsplit_common::register!(LamportClock);
 
 impl netsplit_common::Entry for LamportClock {
     const ABOUT: &'static About = &ABOUT;

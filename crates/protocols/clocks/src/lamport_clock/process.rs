@@ -1,7 +1,6 @@
 //! The process: keeps a Lamport clock, and delivers broadcasts in timestamp order.
 
 use super::{Body, Bug, Clock, LamportClock, Line, Msg, Op, Ret, Settings, Stamp, Text, Timer};
-use crate::textbook;
 use netsplit_common::shared::channel::{Channels, Packet};
 use netsplit_sim::card::Card;
 use netsplit_sim::ordered::Map;
@@ -156,7 +155,7 @@ impl Process<LamportClock> for LamportProcess {
 
 impl LamportProcess {
     pub(super) fn is_textbook(&self) -> bool {
-        textbook::is_on(self.settings.bugs)
+        self.settings.config.textbook
     }
 
     fn is_broken(&self, bug: Bug) -> bool {

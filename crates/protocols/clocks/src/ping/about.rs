@@ -1,6 +1,7 @@
 //! Ping's catalogue entry: its roles, invariants, bugs, operations and scenarios.
 
 use netsplit_common::about::{About, Bug, Field, FieldKind, Invariant, Measure, OpForm, Part, Role, scenario, words};
+use netsplit_common::{Sandbox, TimerAction};
 use netsplit_sim::Span;
 
 /// The description of ping that the page and the command show.
@@ -12,7 +13,7 @@ pub const ABOUT: About = About {
         "节点询问邻居是否在线，主动发送心跳，并转发所存储的数据。",
     ),
     source: "The first program of every course",
-    parts: &[Part { name: "node", prefix: "n", usual: 4, least: 1 }],
+    parts: &[Part { name: "node", prefix: "n", usual: 4, least: 1, is_client: false }],
     roles: &[
         Role { name: "node", word: words("node", "节点"), letter: "N" },
         Role { name: "alone", word: words("without contact", "孤立"), letter: "A" },
@@ -24,6 +25,7 @@ pub const ABOUT: About = About {
     }],
     bugs: &[Bug {
         name: "answers-the-wrong-asker",
+        rule: Some(words("Answer the node that asked", "回复发出询问的节点")),
         what: words("The pong goes to the neighbour after the one that asked.", "pong 发给了询问者之后的那个邻居。"),
         breaks: "answered-was-asked",
     }],
@@ -44,8 +46,6 @@ pub const ABOUT: About = About {
         unit: words("messages", "消息"),
     }],
     settles: Span::ZERO,
-    liars: None,
-    page: "",
     scenarios: &[
         scenario!("intro"),
         scenario!("hello"),
@@ -53,6 +53,11 @@ pub const ABOUT: About = About {
         scenario!("crossing"),
         scenario!("wrong-asker"),
     ],
+    best_scenarios: &["crossing", "wrong-asker"],
+    timers: &[TimerAction::sends_heartbeats("heartbeat")],
+    // Every node greets the others as it starts.
+    sandbox: Sandbox { ready_after: Some(Span::ZERO), ..Sandbox::PLAIN },
+    ..About::PLAIN
 };
 
 const KEY: Field = Field { name: "key", sample: "x", kind: FieldKind::Text };

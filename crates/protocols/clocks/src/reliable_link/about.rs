@@ -1,5 +1,6 @@
 //! The catalogue description of the reliable link: roles, invariants, bugs and scenarios.
 
+use netsplit_common::TimerAction;
 use netsplit_common::about::{About, Bug, Field, FieldKind, Invariant, Measure, OpForm, Part, Role, scenario, words};
 use netsplit_common::shared::answers::EVERY_REQUEST;
 use netsplit_common::shared::flood::BOUNDED;
@@ -15,8 +16,8 @@ pub const ABOUT: About = About {
     ),
     source: "Stenning: A Data Transfer Protocol, 1976; Cerf, Kahn: A Protocol for Packet Network Intercommunication, 1974",
     parts: &[
-        Part { name: "sender", prefix: "s", usual: 1, least: 1 },
-        Part { name: "receiver", prefix: "r", usual: 1, least: 1 },
+        Part { name: "sender", prefix: "s", usual: 1, least: 1, is_client: false },
+        Part { name: "receiver", prefix: "r", usual: 1, least: 1, is_client: false },
     ],
     roles: &[
         Role { name: "idle", word: words("nothing to send", "无可发送"), letter: "I" },
@@ -59,11 +60,13 @@ pub const ABOUT: About = About {
     bugs: &[
         Bug {
             name: "no-deduplication",
+            rule: Some(words("Deliver a repeated message only once", "重复到达的消息只交付一次")),
             what: words("A message that arrives again is delivered again.", "重复到达的消息会被再次交付。"),
             breaks: "at-most-once",
         },
         Bug {
             name: "ack-before-durable",
+            rule: Some(words("Write a delivery to the disk before you acknowledge it", "交付先写入磁盘再确认")),
             what: words(
                 "A delivery is acknowledged before it is on the disk, so a crash can lose it.",
                 "交付尚未写入磁盘就确认，崩溃会丢失已确认的消息。",
@@ -72,6 +75,7 @@ pub const ABOUT: About = About {
         },
         Bug {
             name: "sequence-reused",
+            rule: Some(words("Write the next message's number to the disk", "把下一条消息的编号写入磁盘")),
             what: words(
                 "The next number is not on the disk. After a restart, new messages get old numbers.",
                 "下一个编号没有写入磁盘：重启后新消息会得到用过的编号。",
@@ -105,8 +109,6 @@ pub const ABOUT: About = About {
         },
     ],
     settles: Span::millis(1_500),
-    liars: None,
-    page: "",
     scenarios: &[
         scenario!("intro"),
         scenario!("calm"),
@@ -117,4 +119,7 @@ pub const ABOUT: About = About {
         scenario!("ack-before-durable"),
         scenario!("sequence-reused"),
     ],
+    best_scenarios: &["receiver-crash", "gives-up", "no-deduplication"],
+    timers: &[TimerAction::resends("retry")],
+    ..About::PLAIN
 };

@@ -1,5 +1,6 @@
 //! The catalogue description of vector clocks: roles, invariants, bugs and scenarios.
 
+use netsplit_common::TimerAction;
 use netsplit_common::about::{About, Bug, Field, FieldKind, Invariant, Measure, OpForm, Part, Role, scenario, words};
 use netsplit_sim::Span;
 
@@ -12,7 +13,7 @@ pub const ABOUT: About = About {
         "每个进程记录所有进程的事件数，因而能精确判断一个事件是否可能导致了另一个。",
     ),
     source: "Fidge 1988; Mattern: Virtual Time and Global States of Distributed Systems, 1989",
-    parts: &[Part { name: "process", prefix: "n", usual: 3, least: 1 }],
+    parts: &[Part { name: "process", prefix: "n", usual: 3, least: 1, is_client: false }],
     roles: &[Role { name: "process", word: words("process", "进程"), letter: "P" }],
     invariants: &[Invariant {
         name: "exact-causality",
@@ -25,6 +26,7 @@ pub const ABOUT: About = About {
     bugs: &[
         Bug {
             name: "no-merge",
+            rule: Some(words("Merge a message's vector into your own", "把消息的向量合并到自己的向量")),
             what: words(
                 "The receiver ignores the message's vector, so cause and effect look concurrent.",
                 "忽略收到的向量：因与果看起来是并发的。",
@@ -33,6 +35,7 @@ pub const ABOUT: About = About {
         },
         Bug {
             name: "no-tick-on-receive",
+            rule: Some(words("Count receiving as an event", "把接收计为一个事件")),
             what: words(
                 "Receiving merges the vectors but does not count as an event.",
                 "接收时合并了向量，却不计为一个事件。",
@@ -41,6 +44,7 @@ pub const ABOUT: About = About {
         },
         Bug {
             name: "missing-incomparable",
+            rule: Some(words("Treat a missing entry as zero", "把缺少的分量当作零")),
             what: words(
                 "Vectors with entries for different processes count as incomparable, although a missing entry means zero.",
                 "分量涉及不同进程的向量被当作不可比较，仿佛缺少的分量不是零。",
@@ -73,8 +77,6 @@ pub const ABOUT: About = About {
         unit: words("events", "个事件"),
     }],
     settles: Span::ZERO,
-    liars: None,
-    page: "",
     scenarios: &[
         scenario!("overview"),
         scenario!("calm"),
@@ -86,6 +88,9 @@ pub const ABOUT: About = About {
         scenario!("no-tick-on-receive"),
         scenario!("missing-incomparable"),
     ],
+    best_scenarios: &["concurrent", "hearsay", "no-merge", "no-tick-on-receive"],
+    timers: &[TimerAction::new("act", "do something at random", "随机行动"), TimerAction::resends("resend")],
+    ..About::PLAIN
 };
 
 /// The labels at nodes that only this protocol uses.

@@ -122,11 +122,13 @@ pub struct Config {
     pub spontaneous: bool,
     /// How long from one such thing to the next: drawn from this range.
     pub act: (Span, Span),
+    /// Whether only the events happen that textbooks draw.
+    pub textbook: bool,
 }
 
 impl Default for Config {
     fn default() -> Config {
-        Config { spontaneous: true, act: (Span::millis(50), Span::millis(250)) }
+        Config { spontaneous: true, act: (Span::millis(50), Span::millis(250)), textbook: false }
     }
 }
 
@@ -151,8 +153,7 @@ pub struct Settings {
     pub bugs: Bugs,
 }
 
-/// The protocol with its types erased, for the catalogue.
-pub static PROTOCOL: netsplit_common::any::AnyProtocol = crate::textbook::with_setting::<VectorClock>();
+netsplit_common::register!(VectorClock);
 
 impl netsplit_common::Entry for VectorClock {
     const ABOUT: &'static About = &ABOUT;

@@ -1,7 +1,6 @@
 //! The process: keeps a vector clock, and attaches it to every message.
 
 use super::{Bug, Line, Missing, Note, Op, Order, Ret, Settings, Timer, Vector, VectorClock};
-use crate::textbook;
 use netsplit_sim::card::Card;
 use netsplit_sim::ordered::Map;
 use netsplit_sim::{Cx, Face, Fixed, Level, NodeId, OpId, Process, Span, Time, told};
@@ -107,7 +106,7 @@ impl Process<VectorClock> for VectorProcess {
 
 impl VectorProcess {
     pub(super) fn is_textbook(&self) -> bool {
-        textbook::is_on(self.settings.bugs)
+        self.settings.config.textbook
     }
 
     fn is_broken(&self, bug: Bug) -> bool {

@@ -1,5 +1,6 @@
 //! The catalogue description of Ben-Or's protocol: roles, invariants, bugs and scenarios.
 
+use netsplit_common::TimerAction;
 use netsplit_common::about::{About, Bug, Invariant, Measure, OpForm, Part, Role, scenario, words};
 use netsplit_sim::Span;
 
@@ -12,7 +13,7 @@ pub const ABOUT: About = About {
         "各进程无需任何时间假设便就一个比特达成一致：没看到被提议比特的进程就抛硬币，各硬币迟早会相同。",
     ),
     source: "Ben-Or: Another Advantage of Free Choice, 1983",
-    parts: &[Part { name: "process", prefix: "p", usual: 4, least: 1 }],
+    parts: &[Part { name: "process", prefix: "p", usual: 4, least: 1, is_client: false }],
     roles: &[
         Role { name: "reporting", word: words("reporting", "报告中"), letter: "R" },
         Role { name: "proposing", word: words("proposing", "提议中"), letter: "P" },
@@ -58,6 +59,7 @@ pub const ABOUT: About = About {
     bugs: &[
         Bug {
             name: "coin-known",
+            rule: Some(words("Toss a coin that nobody can predict", "抛一枚无人能预知的硬币")),
             what: words(
                 "The coin depends only on the process and the round. An adversary knows it in advance and keeps the bits divided.",
                 "硬币由进程和轮次算出：对手事先知道，便能使比特始终对半。",
@@ -66,6 +68,10 @@ pub const ABOUT: About = About {
         },
         Bug {
             name: "decides-at-f",
+            rule: Some(words(
+                "Decide a bit only if more processes propose it than can fail",
+                "提议某比特的进程多于可能失效的进程时才决定它",
+            )),
             what: words(
                 "A process decides a bit that was proposed f times. That is one too few for others to be sure to see it.",
                 "被提议 f 次的比特就被决定：比别人必然看到的少一次。",
@@ -87,8 +93,6 @@ pub const ABOUT: About = About {
         },
     ],
     settles: Span::millis(1_500), // it promises nothing about time; but all is over by then
-    liars: None,
-    page: "",
     scenarios: &[
         scenario!("intro"),
         scenario!("calm"),
@@ -98,6 +102,9 @@ pub const ABOUT: About = About {
         scenario!("coin-known"),
         scenario!("decides-at-f"),
     ],
+    best_scenarios: &["unanimous", "half-and-half", "decides-at-f"],
+    timers: &[TimerAction::new("begin", "start round 1", "开始第 1 轮"), TimerAction::resends("again")],
+    ..About::PLAIN
 };
 
 const SOURCE: &str = "Ben-Or 1983";

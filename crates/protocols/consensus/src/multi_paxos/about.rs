@@ -1,6 +1,7 @@
 //! The catalogue description of Multi-Paxos: roles, invariants, bugs and scenarios.
 
 use netsplit_common::about::{About, Bug, Invariant, Measure, Part, Role, scenario, words};
+use netsplit_common::{Sandbox, TimerAction};
 use netsplit_sim::Span;
 
 /// Multi-Paxos, described.
@@ -13,9 +14,9 @@ pub const ABOUT: About = About {
     ),
     source: "van Renesse, Altinbuken: Paxos Made Moderately Complex, 2015",
     parts: &[
-        Part { name: "replica", prefix: "r", usual: 2, least: 1 },
-        Part { name: "leader", prefix: "l", usual: 2, least: 0 },
-        Part { name: "acceptor", prefix: "a", usual: 3, least: 0 },
+        Part { name: "replica", prefix: "r", usual: 2, least: 1, is_client: false },
+        Part { name: "leader", prefix: "l", usual: 2, least: 0, is_client: false },
+        Part { name: "acceptor", prefix: "a", usual: 3, least: 0, is_client: false },
     ],
     roles: &[
         Role { name: "replica", word: words("replica", "副本"), letter: "R" },
@@ -37,8 +38,6 @@ pub const ABOUT: About = About {
         },
     ],
     settles: Span::millis(3_500), // the patience of log-goes-on, and some
-    liars: None,
-    page: "",
     scenarios: &[
         scenario!("intro"),
         scenario!("calm"),
@@ -49,7 +48,26 @@ pub const ABOUT: About = About {
         scenario!("slot-reused-after-restart"),
         scenario!("preempted-goes-on"),
     ],
+    best_scenarios: &["leader-crash", "same-slot", "cut-off-leader"],
+    timers: &[
+        TimerAction::new("patience", "start a ballot", "发起一轮表决"),
+        TimerAction::sends_heartbeats("beat"),
+        TimerAction::resends("retry"),
+    ],
+    sandbox: Sandbox {
+        changes: SANDBOX_CHANGES,
+        pace: Some(Span::millis(35)),
+        ready_after: Some(Span::millis(150)),
+        ..Sandbox::PLAIN
+    },
+    ..About::PLAIN
 };
+
+/// A second leader takes over if the first one crashes.
+const SANDBOX_CHANGES: &str = r#"
+nodes = { leader = 2 }
+config = { patience = ["80ms", "160ms"] }
+"#;
 
 const SOURCE: &str = "van Renesse, Altinbuken 2015, section 2";
 
@@ -89,6 +107,7 @@ const INVARIANTS: &[Invariant] = &[
 const BUGS: &[Bug] = &[
     Bug {
         name: "slot-reused-after-restart",
+        rule: Some(words("After a restart, ask which slots are used", "重启后先询问哪些槽位已被使用")),
         what: words(
             "A restarted leader continues in its old ballot without asking which slots are used.",
             "领导者恢复后沿用旧的提案编号，不询问哪些槽位已被使用。",
@@ -97,6 +116,7 @@ const BUGS: &[Bug] = &[
     },
     Bug {
         name: "preempted-goes-on",
+        rule: Some(words("Use a new ballot only after the acceptors adopt it", "新提案编号须先被接受者采用")),
         what: words(
             "A pre-empted leader takes a higher ballot and continues without asking the acceptors to adopt it.",
             "领导者被抢占后换一个更大的提案编号继续，不请任何人采用。",

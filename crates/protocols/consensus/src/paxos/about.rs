@@ -1,5 +1,6 @@
 //! The catalogue description of Paxos: roles, invariants, bugs and scenarios.
 
+use netsplit_common::TimerAction;
 use netsplit_common::about::{About, Bug, Field, FieldKind, Invariant, Measure, OpForm, Part, Role, scenario, words};
 use netsplit_sim::Span;
 
@@ -12,7 +13,7 @@ pub const ABOUT: About = About {
         "提议者使多数派接受一个值。以后的提议者总会发现这个值，并且只能确认它。",
     ),
     source: "Lamport: Paxos Made Simple, 2001",
-    parts: &[Part { name: "server", prefix: "n", usual: 3, least: 1 }],
+    parts: &[Part { name: "server", prefix: "n", usual: 3, least: 1, is_client: false }],
     roles: &[
         Role { name: "acceptor", word: words("acceptor", "接受者"), letter: "A" },
         Role { name: "preparing", word: words("preparing", "准备中"), letter: "1" },
@@ -43,8 +44,6 @@ pub const ABOUT: About = About {
         },
     ],
     settles: Span::millis(4_000), // the longest patience, and a few ballots
-    liars: None,
-    page: "",
     scenarios: &[
         scenario!("intro"),
         scenario!("calm"),
@@ -58,6 +57,13 @@ pub const ABOUT: About = About {
         scenario!("quorum-of-half"),
         scenario!("accepts-below-promise"),
     ],
+    best_scenarios: &["calm", "outvoted", "duel", "promise-not-durable", "own-value"],
+    timers: &[
+        TimerAction::new("begin", "start a ballot", "发起一轮表决"),
+        TimerAction::new("ballot", "give up the ballot", "放弃本轮表决"),
+    ],
+    textbook_script: Some("script/textbook-paxos"),
+    ..About::PLAIN
 };
 
 const INVARIANTS: &[Invariant] = &[
@@ -101,6 +107,7 @@ const INVARIANTS: &[Invariant] = &[
 const BUGS: &[Bug] = &[
     Bug {
         name: "promise-not-durable",
+        rule: Some(words("Write the promise to the disk", "把承诺写入磁盘")),
         what: words(
             "An acceptor keeps its promise only in memory. After a crash it votes in a ballot that it had promised to ignore.",
             "接受者只把承诺记在内存里：崩溃之后又投票给它答应过要拒绝的提案。",
@@ -109,6 +116,7 @@ const BUGS: &[Bug] = &[
     },
     Bug {
         name: "own-value",
+        rule: Some(words("Propose the value that was accepted in the highest ballot", "提议编号最大的已接受提案的值")),
         what: words(
             "A proposer always proposes its own value, whatever the acceptors have accepted.",
             "提议者不管接受者接受过什么，一律提出自己的值。",
@@ -117,6 +125,7 @@ const BUGS: &[Bug] = &[
     },
     Bug {
         name: "quorum-of-half",
+        rule: Some(words("Wait for more than half of the servers", "等待超过半数的服务器")),
         what: words(
             "Half of the servers, rounded down, count as a majority. Two such halves need not share a server.",
             "把半数（向下取整）当作多数：两个半数未必相交。",
@@ -125,6 +134,7 @@ const BUGS: &[Bug] = &[
     },
     Bug {
         name: "accepts-below-promise",
+        rule: Some(words("Refuse a ballot below your promise", "拒绝编号小于自己承诺的提案")),
         what: words(
             "An acceptor accepts every proposal, even in a ballot below its promise.",
             "接受者有求必应，即使提案编号小于它承诺过的编号。",

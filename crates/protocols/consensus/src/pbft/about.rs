@@ -1,5 +1,6 @@
 //! The catalogue description of PBFT: roles, invariants, bugs and scenarios.
 
+use netsplit_common::TimerAction;
 use netsplit_common::about::{About, Bug, Invariant, Liars, Measure, Part, Role, scenario, words};
 use netsplit_sim::Span;
 
@@ -13,8 +14,8 @@ pub const ABOUT: About = About {
     ),
     source: "Castro, Liskov: Practical Byzantine Fault Tolerance, 1999",
     parts: &[
-        Part { name: "replica", prefix: "n", usual: 4, least: 1 },
-        Part { name: "client", prefix: "c", usual: 1, least: 0 },
+        Part { name: "replica", prefix: "n", usual: 4, least: 1, is_client: false },
+        Part { name: "client", prefix: "c", usual: 1, least: 0, is_client: true },
     ],
     roles: &[
         Role { name: "primary", word: words("primary", "主节点"), letter: "P" },
@@ -32,7 +33,6 @@ pub const ABOUT: About = About {
     ],
     settles: Span::millis(9_000), // the patience of progress, and some
     liars: Some(Liars { of: 3, setting: "f" }),
-    page: "",
     scenarios: &[
         scenario!("intro"),
         scenario!("calm"),
@@ -50,6 +50,15 @@ pub const ABOUT: About = About {
         scenario!("no-catch-up"),
         scenario!("timeout-capped"),
     ],
+    best_scenarios: &["calm", "silent-primary", "equivocating-primary", "no-commit-phase", "one-too-few"],
+    timers: &[
+        TimerAction::new("request", "suspect the primary", "怀疑主节点"),
+        TimerAction::new("new-view", "give up on the new view", "不再等待新视图"),
+        TimerAction::new("fetch", "fetch the state", "获取状态"),
+        TimerAction::new("status", "send its status", "发送自身状态"),
+        TimerAction::resends("retry"),
+    ],
+    ..About::PLAIN
 };
 
 const INVARIANTS: &[Invariant] = &[
@@ -99,6 +108,7 @@ const INVARIANTS: &[Invariant] = &[
 const BUGS: &[Bug] = &[
     Bug {
         name: "quorum-2f",
+        rule: Some(words("Wait for more than two thirds of the replicas", "等待超过三分之二的副本")),
         what: words(
             "A quorum has one replica fewer, so two quorums may share no correct replica.",
             "Quorum 少一个：两个 Quorum 可能没有共同的正确副本。",
@@ -107,6 +117,7 @@ const BUGS: &[Bug] = &[
     },
     Bug {
         name: "no-commit-phase",
+        rule: Some(words("Execute a request only after the commit phase", "提交阶段结束后才执行请求")),
         what: words(
             "A replica executes a request as soon as it is prepared, although perhaps no other replica knows that it is.",
             "请求一旦已准备，副本就立即执行，尽管其他副本可能都不知道它已准备。",
@@ -115,6 +126,7 @@ const BUGS: &[Bug] = &[
     },
     Bug {
         name: "view-change-without-proofs",
+        rule: Some(words("Check the proofs in a view change", "换视图时核对证明")),
         what: words(
             "Replicas believe without proof what others claim to have prepared, and what a new primary sends.",
             "副本不要求证明，就相信别人声称已准备的请求，以及新主节点发来的内容。",
@@ -123,6 +135,7 @@ const BUGS: &[Bug] = &[
     },
     Bug {
         name: "digest-not-compared",
+        rule: Some(words("Check that a request matches its signed digest", "核对请求与签名的摘要是否一致")),
         what: words(
             "A replica does not check that a request matches the signed digest.",
             "副本不核对请求是否与签名的摘要相符。",
@@ -131,6 +144,10 @@ const BUGS: &[Bug] = &[
     },
     Bug {
         name: "no-catch-up",
+        rule: Some(words(
+            "When you are behind, ask for the state until it arrives",
+            "落后时反复索取状态，直到收到为止",
+        )),
         what: words(
             "A replica that was left behind asks for the state once. If it restarts before the state arrives, it can never take part again.",
             "落后的副本只索取一次状态。若在状态到达前重启，它就再也无法参与。",
@@ -139,6 +156,7 @@ const BUGS: &[Bug] = &[
     },
     Bug {
         name: "timeout-capped",
+        rule: Some(words("Double the timeout after every failed view change", "每次换视图失败后都把超时加倍")),
         what: words(
             "The view-change timeout stops doubling at four times its length. On a slow network no view lasts long enough.",
             "换视图的超时加倍到四倍就不再增加。网络较慢时，没有一个视图能维持足够久。",

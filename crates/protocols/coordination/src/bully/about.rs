@@ -2,7 +2,8 @@
 
 use netsplit_common::about::{About, Bug, Invariant, Measure, Part, Role, scenario, words};
 use netsplit_common::shared::election;
-use netsplit_sim::Span;
+use netsplit_common::{Assumptions, FirstRequest, Sandbox, TimerAction};
+use netsplit_sim::{InterventionKind, NodeId, Span};
 
 /// The bully algorithm, described.
 pub const ABOUT: About = About {
@@ -13,7 +14,7 @@ pub const ABOUT: About = About {
         "发现领导者失效者询问所有更高的节点；若无人及时回答便自任领导者，只要消息按时到达，在线节点中编号最高的就获胜。",
     ),
     source: "Garcia-Molina: Elections in a Distributed Computing System, 1982",
-    parts: &[Part { name: "node", prefix: "n", usual: 5, least: 1 }],
+    parts: &[Part { name: "node", prefix: "n", usual: 5, least: 1, is_client: false }],
     roles: &[
         Role { name: "electing", word: words("electing", "选举中"), letter: "E" },
         Role { name: "waiting", word: words("waiting", "等待中"), letter: "W" },
@@ -46,6 +47,10 @@ pub const ABOUT: About = About {
     bugs: &[
         Bug {
             name: "stops-at-first-answer",
+            rule: Some(words(
+                "Start again if the node that answered never takes the lead",
+                "回答者迟迟不当选，就重新选举",
+            )),
             what: words(
                 "A node that gets an answer waits for ever, even if the node that answered has failed.",
                 "得到回答后永远等待，哪怕回答者已经失效。",
@@ -54,6 +59,7 @@ pub const ABOUT: About = About {
         },
         Bug {
             name: "no-contest-on-recovery",
+            rule: Some(words("After a restart, challenge a lower leader", "重启后挑战编号更低的领导者")),
             what: words(
                 "A restarted node follows the leader that it finds, even a lower one.",
                 "恢复者直接跟随现任领导者，即使它更低。",
@@ -73,8 +79,6 @@ pub const ABOUT: About = About {
         },
     ],
     settles: Span::millis(1_500),
-    liars: None,
-    page: "",
     scenarios: &[
         scenario!("intro"),
         scenario!("calm"),
@@ -85,7 +89,35 @@ pub const ABOUT: About = About {
         scenario!("stops-at-first-answer"),
         scenario!("no-contest-on-recovery"),
     ],
+    best_scenarios: &["worst-case", "comeback", "slow-is-dead", "two-sides"],
+    timers: &[
+        TimerAction::new("answer", "take the lead", "接任领导者"),
+        TimerAction::new("coordinator", "start a new election", "重新发起选举"),
+        TimerAction::new("check", "check higher nodes", "检查更高的节点").in_role("leader"),
+        TimerAction::new("check", "check the leader", "检查领导者"),
+        TimerAction::new("normal", "suspect the leader", "怀疑领导者"),
+    ],
+    sandbox: Sandbox {
+        changes: SANDBOX_CHANGES,
+        pace: Some(Span::millis(30)),
+        ready_after: Some(Span::ZERO),
+        first_request: FirstRequest::At(NodeId(0)),
+        ..Sandbox::PLAIN
+    },
+    assumptions: Assumptions {
+        forbidden: &[
+            InterventionKind::Pause,
+            InterventionKind::Partition,
+            InterventionKind::Cut,
+            InterventionKind::Relink,
+        ],
+        ..Assumptions::NONE
+    },
+    ..About::PLAIN
 };
+
+/// A crash of the leader is noticed within a few seconds.
+const SANDBOX_CHANGES: &str = r#"config = { answer-timeout = "50ms", check = "60ms" }"#;
 
 /// The labels at nodes that only this protocol uses.
 pub(super) const LABELS: &[netsplit_common::Words] = &[words("number", "编号"), words("normal", "恢复正常")];

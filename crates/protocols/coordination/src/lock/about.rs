@@ -2,7 +2,8 @@
 
 use netsplit_common::about::{About, Bug, Field, FieldKind, Invariant, Measure, OpForm, Part, Role, scenario, words};
 use netsplit_common::shared::answers::EVERY_REQUEST;
-use netsplit_sim::Span;
+use netsplit_common::{Assumptions, TimerAction};
+use netsplit_sim::{InterventionKind, Span};
 
 /// The lock, described.
 pub const ABOUT: About = About {
@@ -14,9 +15,9 @@ pub const ABOUT: About = About {
     ),
     source: "Gray, Cheriton: Leases, 1989; Kleppmann: How to do distributed locking, 2016",
     parts: &[
-        Part { name: "server", prefix: "s", usual: 3, least: 1 },
-        Part { name: "client", prefix: "c", usual: 2, least: 0 },
-        Part { name: "resource", prefix: "r", usual: 1, least: 0 },
+        Part { name: "server", prefix: "s", usual: 3, least: 1, is_client: false },
+        Part { name: "client", prefix: "c", usual: 2, least: 0, is_client: true },
+        Part { name: "resource", prefix: "r", usual: 1, least: 0, is_client: false },
     ],
     roles: &[
         Role { name: "free", word: words("free", "空闲"), letter: "F" },
@@ -77,11 +78,16 @@ pub const ABOUT: About = About {
     bugs: &[
         Bug {
             name: "no-fencing",
+            rule: Some(words("Refuse a write with an old fencing token", "拒绝带有旧令牌的写入")),
             what: words("The resource ignores tokens.", "资源不检查令牌。"),
             breaks: "exclusion",
         },
         Bug {
             name: "lease-on-wrong-clock",
+            rule: Some(words(
+                "Count a lease from the request, and allow for clock drift",
+                "从请求时起计算租约，并为时钟漂移留出余量",
+            )),
             what: words(
                 "A client counts its full lease from the moment when it is granted, as if its clock were the servers'.",
                 "客户端从获准时起、按全长计算租约，仿佛自己的时钟就是服务器的。",
@@ -90,16 +96,19 @@ pub const ABOUT: About = About {
         },
         Bug {
             name: "unlocks-anothers",
+            rule: Some(words("Let only the holder return a lease", "只允许持有者归还租约")),
             what: words("A server ends a lease whichever client returns it.", "无论谁来归还，服务器都结束租约。"),
             breaks: "holder-unlocks",
         },
         Bug {
             name: "no-majority",
+            rule: Some(words("Take the lock only with leases from a majority", "得到多数服务器的租约才算持有锁")),
             what: words("A lease from a single server counts as the lock.", "得到一台服务器的租约就当作持有锁。"),
             breaks: "one-holder",
         },
         Bug {
             name: "repeats-writes",
+            rule: Some(words("Refuse a late copy of an earlier write", "拒绝较早写入的迟到副本")),
             what: words(
                 "The resource compares only tokens, and accepts a late copy of an earlier write by the same holder.",
                 "资源只比较令牌，会接受同一持有者较早写入的迟到副本。",
@@ -142,8 +151,6 @@ pub const ABOUT: About = About {
         },
     ],
     settles: Span::ZERO,
-    liars: None,
-    page: "",
     scenarios: &[
         scenario!("intro"),
         scenario!("calm"),
@@ -157,6 +164,20 @@ pub const ABOUT: About = About {
         scenario!("repeats-writes"),
         scenario!("renewal"),
     ],
+    best_scenarios: &["holder-crash", "no-fencing", "renewal", "clock-runs-wild"],
+    timers: &[
+        TimerAction::resends("retry"),
+        TimerAction::new("expire", "end the lease", "结束租约"),
+        TimerAction::new("lease", "give up the lease", "放弃租约"),
+        TimerAction::new("work", "send the write", "发出写入"),
+    ],
+    // A lease must end at its holder before it ends at a server.
+    assumptions: Assumptions {
+        forbidden: &[InterventionKind::Fire],
+        not_early: Some(&["expire"]),
+        not_late: Some(&["lease"]),
+    },
+    ..About::PLAIN
 };
 
 /// The labels at nodes that only this protocol uses.

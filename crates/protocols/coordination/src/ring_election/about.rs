@@ -1,5 +1,6 @@
 //! The catalogue description of the ring election: roles, invariants, bugs and scenarios.
 
+use netsplit_common::TimerAction;
 use netsplit_common::about::{About, Bug, Invariant, Measure, Part, Role, scenario, words};
 use netsplit_common::shared::election;
 use netsplit_sim::Span;
@@ -13,7 +14,7 @@ pub const ABOUT: About = About {
         "环上的节点发出带标识的令牌；较大的节点吞掉较小的令牌，收回自己令牌者成为领导者。",
     ),
     source: "Chang, Roberts: An Improved Algorithm for Decentralized Extrema-Finding in Circular Configurations of Processes, 1979",
-    parts: &[Part { name: "node", prefix: "n", usual: 5, least: 1 }],
+    parts: &[Part { name: "node", prefix: "n", usual: 5, least: 1, is_client: false }],
     roles: &[
         Role { name: "passive", word: words("passive", "未参与"), letter: "P" },
         Role { name: "candidate", word: words("taking part", "参选中"), letter: "C" },
@@ -48,6 +49,7 @@ pub const ABOUT: About = About {
     ],
     bugs: &[Bug {
         name: "not-swallowed",
+        rule: Some(words("Do not pass on a token that is lower than your own", "不传递比自己小的令牌")),
         what: words(
             "Nodes also pass on lower tokens, so every node gets its own back.",
             "较小的令牌也照样传递，于是每个节点都收回自己的令牌。",
@@ -66,8 +68,6 @@ pub const ABOUT: About = About {
         },
     ],
     settles: Span::millis(1_500),
-    liars: None,
-    page: "",
     scenarios: &[
         scenario!("intro"),
         scenario!("calm"),
@@ -77,6 +77,13 @@ pub const ABOUT: About = About {
         scenario!("lost-owner"),
         scenario!("not-swallowed"),
     ],
+    best_scenarios: &["leader-crash", "not-swallowed"],
+    timers: &[
+        TimerAction::new("ack", "skip the next node", "跳过下一个节点"),
+        TimerAction::new("round", "announce that it leads", "宣告自己是领导者"),
+        TimerAction::new("patience", "start an election", "发起选举"),
+    ],
+    ..About::PLAIN
 };
 
 /// The labels at nodes that only this protocol uses.

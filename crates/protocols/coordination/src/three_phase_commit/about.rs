@@ -2,7 +2,8 @@
 
 use netsplit_common::about::{About, Bug, Invariant, Measure, Role, scenario, words};
 use netsplit_common::shared::commit::{OPS, PARTS};
-use netsplit_sim::Span;
+use netsplit_common::{Assumptions, TimerAction};
+use netsplit_sim::{InterventionKind, Span};
 
 /// Three-phase commit, described.
 pub const ABOUT: About = About {
@@ -54,6 +55,7 @@ pub const ABOUT: About = About {
     ],
     bugs: &[Bug {
         name: "no-pre-commit-ack",
+        rule: Some(words("Commit only after the pre-commit is acknowledged", "预提交得到确认后才提交")),
         what: words(
             "The coordinator commits before any participant has acknowledged the pre-commit.",
             "协调者不等任何人确认“全体赞成”就提交。",
@@ -76,8 +78,6 @@ pub const ABOUT: About = About {
         },
     ],
     settles: Span::millis(1_500),
-    liars: None,
-    page: "",
     scenarios: &[
         scenario!("intro"),
         scenario!("calm"),
@@ -87,4 +87,27 @@ pub const ABOUT: About = About {
         scenario!("partition"),
         scenario!("no-pre-commit-ack"),
     ],
+    best_scenarios: &["calm", "coordinator-crash", "partition", "no-pre-commit-ack"],
+    timers: &[
+        TimerAction::new("votes", "give up and abort", "放弃并中止"),
+        TimerAction::new("acks", "stop waiting and commit", "不再等待并提交"),
+        TimerAction::new("silence", "ask the others", "询问其他参与者"),
+        TimerAction::new("poll", "judge the answers", "根据回答作出判断"),
+        TimerAction::new("next", "send the next message", "发送下一条消息").pacing(),
+    ],
+    // A timeout must mean a crash.
+    assumptions: Assumptions {
+        forbidden: &[
+            InterventionKind::Pause,
+            InterventionKind::Partition,
+            InterventionKind::Cut,
+            InterventionKind::Relink,
+            InterventionKind::Delay,
+            InterventionKind::Drop,
+            InterventionKind::Fire,
+        ],
+        not_early: Some(&["acks", "silence", "poll"]),
+        not_late: None,
+    },
+    ..About::PLAIN
 };

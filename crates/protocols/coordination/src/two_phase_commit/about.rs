@@ -1,5 +1,6 @@
 //! The catalogue description of two-phase commit: roles, invariants, bugs and scenarios.
 
+use netsplit_common::TimerAction;
 use netsplit_common::about::{About, Bug, Invariant, Measure, Role, scenario, words};
 use netsplit_common::shared::answers::EVERY_REQUEST;
 use netsplit_common::shared::commit::{OPS, PARTS};
@@ -43,8 +44,6 @@ pub const ABOUT: About = About {
         Measure { name: "window", word: words("longest time in doubt", "最长存疑时间"), unit: words("ms", "ms") },
     ],
     settles: Span::millis(1_500),
-    liars: None,
-    page: "",
     scenarios: &[
         scenario!("intro"),
         scenario!("calm"),
@@ -58,6 +57,21 @@ pub const ABOUT: About = About {
         scenario!("times-out-to-commit"),
         scenario!("presumes-abort"),
     ],
+    best_scenarios: &[
+        "one-no",
+        "blocked",
+        "told-by-a-peer",
+        "presumes-abort",
+        "decision-not-forced",
+        "vote-not-forced",
+    ],
+    timers: &[
+        TimerAction::new("votes", "give up and abort", "放弃并中止"),
+        TimerAction::new("acks", "resend the decision", "重发决定"),
+        TimerAction::new("decision", "ask for the decision", "询问决定"),
+    ],
+    textbook_script: Some("script/textbook-2pc"),
+    ..About::PLAIN
 };
 
 const SOURCE: &str = "Bernstein, Hadzilacos, Goodman 1987, section 7.3";
@@ -108,6 +122,7 @@ const INVARIANTS: &[Invariant] = &[
 const BUGS: &[Bug] = &[
     Bug {
         name: "vote-not-forced",
+        rule: Some(words("Write a yes vote to the disk before you send it", "赞成票先写入磁盘再发送")),
         what: words(
             "A participant votes yes without writing it to its disk. After a crash it does not remember its vote.",
             "参与者未写盘就投赞成票：崩溃后忘记自己投过票。",
@@ -116,6 +131,7 @@ const BUGS: &[Bug] = &[
     },
     Bug {
         name: "decision-not-forced",
+        rule: Some(words("Write the decision to the disk before you send it", "决定先写入磁盘再通告")),
         what: words(
             "The coordinator sends its decision without writing it to its disk. After a crash it considers the transaction undecided.",
             "协调者未写盘就通告决定：崩溃后以为尚未决定。",
@@ -124,6 +140,7 @@ const BUGS: &[Bug] = &[
     },
     Bug {
         name: "times-out-to-commit",
+        rule: Some(words("Never commit because of a timeout", "绝不因超时而自行提交")),
         what: words(
             "A participant in doubt commits if there is no message for a while.",
             "存疑的参与者一段时间没有消息，便自行提交。",
@@ -132,6 +149,7 @@ const BUGS: &[Bug] = &[
     },
     Bug {
         name: "presumes-abort",
+        rule: Some(words("After voting yes, never abort on your own", "投了赞成票后绝不自行中止")),
         what: words(
             "A participant that voted yes aborts if there is no message for a while.",
             "投了赞成票的参与者一段时间没有消息，便自行中止。",

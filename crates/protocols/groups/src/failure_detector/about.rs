@@ -1,6 +1,7 @@
 //! The catalogue description of the failure detector: roles, invariants, bugs and scenarios.
 
 use netsplit_common::about::{About, Bug, Invariant, Measure, OpForm, Part, Role, scenario, words};
+use netsplit_common::{FirstRequest, Sandbox, TimerAction};
 use netsplit_sim::Span;
 
 /// Failure detection, described.
@@ -12,7 +13,7 @@ pub const ABOUT: About = About {
         "节点互发心跳，怀疑沉默过久者：依固定超时，或依这段沉默的不可能程度。",
     ),
     source: "Chandra, Toueg: Unreliable Failure Detectors for Reliable Distributed Systems, 1996; Hayashibara et al.: The φ Accrual Failure Detector, 2004",
-    parts: &[Part { name: "node", prefix: "n", usual: 4, least: 1 }],
+    parts: &[Part { name: "node", prefix: "n", usual: 4, least: 1, is_client: false }],
     roles: &[
         Role { name: "trusting", word: words("trusts all", "信任所有"), letter: "T" },
         Role { name: "suspecting", word: words("suspects a node", "有所怀疑"), letter: "S" },
@@ -43,6 +44,7 @@ pub const ABOUT: About = About {
     bugs: &[
         Bug {
             name: "number-ignored",
+            rule: Some(words("Ignore a heartbeat that is older than the last one", "忽略比上一个更旧的心跳")),
             what: words(
                 "Heartbeats count whatever their number, so a late one makes a crashed node look alive.",
                 "不看心跳编号，于是迟到的心跳会让已崩溃的节点看起来还在运行。",
@@ -51,6 +53,7 @@ pub const ABOUT: About = About {
         },
         Bug {
             name: "senders-clock",
+            rule: Some(words("Measure silence on your own clock", "用自己的时钟计算沉默时长")),
             what: words(
                 "Silence is counted from the sender's time stamp, as if all clocks agreed.",
                 "沉默从发送者时钟所说的发送时刻算起，仿佛存在全局时间。",
@@ -59,6 +62,7 @@ pub const ABOUT: About = About {
         },
         Bug {
             name: "never-forgives",
+            rule: Some(words("Stop suspecting a node when you hear from it", "收到节点的消息后撤销怀疑")),
             what: words("A node that was suspected once stays suspected.", "一旦被怀疑，永远被怀疑。"),
             breaks: "withdrawal",
         },
@@ -84,8 +88,6 @@ pub const ABOUT: About = About {
         },
     ],
     settles: Span::secs(1),
-    liars: None,
-    page: "",
     scenarios: &[
         scenario!("intro"),
         scenario!("calm"),
@@ -97,4 +99,8 @@ pub const ABOUT: About = About {
         scenario!("senders-clock"),
         scenario!("never-forgives"),
     ],
+    best_scenarios: &["slow-or-dead", "jitter-timeout", "jitter-phi"],
+    timers: &[TimerAction::sends_heartbeats("period"), TimerAction::new("silence", "suspect a node", "怀疑一个节点")],
+    sandbox: Sandbox { ready_after: Some(Span::ZERO), first_request: FirstRequest::Nowhere, ..Sandbox::PLAIN },
+    ..About::PLAIN
 };

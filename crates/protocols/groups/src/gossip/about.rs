@@ -1,5 +1,6 @@
 //! The catalogue description of gossip: roles, invariants, bugs and scenarios.
 
+use netsplit_common::TimerAction;
 use netsplit_common::about::{About, Bug, Field, FieldKind, Invariant, Measure, OpForm, Part, Role, scenario, words};
 use netsplit_sim::Span;
 
@@ -12,7 +13,7 @@ pub const ABOUT: About = About {
         "听到谣言的节点随机告诉几个邻居，直到人人皆知，而没有谁在指挥。",
     ),
     source: "Demers et al.: Epidemic Algorithms for Replicated Database Maintenance, 1987; Karp et al.: Randomized Rumor Spreading, 2000",
-    parts: &[Part { name: "node", prefix: "n", usual: 16, least: 1 }],
+    parts: &[Part { name: "node", prefix: "n", usual: 16, least: 1, is_client: false }],
     roles: &[
         Role { name: "unaware", word: words("does not know", "未听说"), letter: "U" },
         Role { name: "spreading", word: words("spreading", "传播中"), letter: "S" },
@@ -44,6 +45,7 @@ pub const ABOUT: About = About {
     bugs: &[
         Bug {
             name: "same-neighbours",
+            rule: Some(words("Choose new neighbours in every round", "每一轮都重新选择邻居")),
             what: words(
                 "A node chooses its neighbours once and calls the same ones in every round.",
                 "节点只选一次邻居，以后每一轮都联系同样的邻居。",
@@ -52,11 +54,13 @@ pub const ABOUT: About = About {
         },
         Bug {
             name: "forgets-on-duplicate",
+            rule: Some(words("Keep a rumour when you hear it again", "再次听到谣言时仍保留它")),
             what: words("A node that hears a rumour again forgets it.", "再次听到的谣言会被忘掉。"),
             breaks: "never-forgets",
         },
         Bug {
             name: "garbles",
+            rule: Some(words("Pass a rumour on unchanged", "原样传播谣言")),
             what: words(
                 "From its third round on, a rumour loses its last letter when it is passed on.",
                 "从第三轮起，谣言在传播时会丢掉最后一个字。",
@@ -84,8 +88,6 @@ pub const ABOUT: About = About {
         },
     ],
     settles: Span::secs(2),
-    liars: None,
-    page: "",
     scenarios: &[
         scenario!("intro"),
         scenario!("calm"),
@@ -97,6 +99,9 @@ pub const ABOUT: About = About {
         scenario!("forgets-on-duplicate"),
         scenario!("garbles"),
     ],
+    best_scenarios: &["push", "pull", "split-town", "dies-out"],
+    timers: &[TimerAction::new("round", "gossip", "传播消息")],
+    ..About::PLAIN
 };
 
 const RUMOUR: Field = Field { name: "rumour", sample: "fire", kind: FieldKind::Text };

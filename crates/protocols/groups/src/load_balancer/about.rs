@@ -2,6 +2,7 @@
 
 use netsplit_common::about::{About, Bug, Invariant, Measure, OpForm, Part, Role, scenario, words};
 use netsplit_common::shared::answers::EVERY_REQUEST;
+use netsplit_common::{Sandbox, TimerAction};
 use netsplit_sim::Span;
 
 /// The load balancer, described.
@@ -14,9 +15,9 @@ pub const ABOUT: About = About {
     ),
     source: "Mitzenmacher: The Power of Two Choices in Randomized Load Balancing, 2001; Bronson et al.: Metastable Failures in Distributed Systems, 2021",
     parts: &[
-        Part { name: "server", prefix: "s", usual: 4, least: 1 },
-        Part { name: "balancer", prefix: "b", usual: 1, least: 1 },
-        Part { name: "client", prefix: "c", usual: 2, least: 0 },
+        Part { name: "server", prefix: "s", usual: 4, least: 1, is_client: false },
+        Part { name: "balancer", prefix: "b", usual: 1, least: 1, is_client: false },
+        Part { name: "client", prefix: "c", usual: 2, least: 0, is_client: true },
     ],
     roles: &[
         Role { name: "idle", word: words("idle", "空闲"), letter: "I" },
@@ -76,11 +77,13 @@ pub const ABOUT: About = About {
     bugs: &[
         Bug {
             name: "no-back-pressure",
+            rule: Some(words("Refuse requests when the queue is full", "队列已满时拒绝请求")),
             what: words("A server adds every request to its queue.", "服务器把每个请求都加入队列。"),
             breaks: "queue-limit",
         },
         Bug {
             name: "timeout-keeps-connection",
+            rule: Some(words("Stop counting a connection after its timeout", "超时后减少连接数")),
             what: words(
                 "After a timeout, the balancer does not count the connection down. The server seems busy for ever.",
                 "超时后负载均衡器不减少连接数，该服务器看起来永远忙碌。",
@@ -89,11 +92,13 @@ pub const ABOUT: About = About {
         },
         Bug {
             name: "retry-counts-as-new",
+            rule: Some(words("Let only new requests add to the retry budget", "只有新请求才增加重试预算")),
             what: words("The retry budget counts a retry as a new request.", "重试预算把重试当作新请求。"),
             breaks: "retry-budget",
         },
         Bug {
             name: "breaker-stays-open",
+            rule: Some(words("End a circuit breaker's trial when it times out", "熔断器的试探请求超时后结束试探")),
             what: words(
                 "If the trial request of a circuit breaker times out, the trial does not end.",
                 "熔断器的试探请求超时后，试探并不结束。",
@@ -102,6 +107,7 @@ pub const ABOUT: About = About {
         },
         Bug {
             name: "retries-same-server",
+            rule: Some(words("Choose the server again for a retry", "重试时重新选择服务器")),
             what: words(
                 "A retry goes to the server that has just failed, even if it is down.",
                 "重试仍发往刚失败的服务器，即使它已离线。",
@@ -130,8 +136,6 @@ pub const ABOUT: About = About {
         Measure { name: "retries", word: words("retries", "重试"), unit: words("requests", "请求") },
     ],
     settles: Span::secs(2),
-    liars: None,
-    page: "",
     scenarios: &[
         scenario!("intro"),
         scenario!("calm"),
@@ -149,6 +153,24 @@ pub const ABOUT: About = About {
         scenario!("breaker-stays-open"),
         scenario!("retries-same-server"),
     ],
+    best_scenarios: &[
+        "slow-server-in-turn",
+        "slow-server",
+        "metastable",
+        "retry-budget",
+        "back-pressure",
+        "circuit-breaker",
+    ],
+    timers: &[
+        TimerAction::new("patience", "give up the request", "放弃请求"),
+        TimerAction::new("answer", "give up on the server", "不再等待服务器"),
+        TimerAction::new("check", "check the servers", "检查服务器"),
+        TimerAction::new("cool-down", "try a server again", "再次尝试服务器"),
+        TimerAction::new("work", "finish a request", "完成一个请求"),
+    ],
+    // Every node greets the others as it starts.
+    sandbox: Sandbox { ready_after: Some(Span::ZERO), ..Sandbox::PLAIN },
+    ..About::PLAIN
 };
 
 /// The labels at nodes that only this protocol uses.

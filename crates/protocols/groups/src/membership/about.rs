@@ -3,6 +3,7 @@
 use netsplit_common::about::{About, Bug, Field, FieldKind, Invariant, Measure, OpForm, Part, Role, scenario, words};
 use netsplit_common::shared::answers::EVERY_REQUEST;
 use netsplit_common::shared::flood::BOUNDED;
+use netsplit_common::{Sandbox, TimerAction};
 use netsplit_sim::Span;
 
 /// Membership, described.
@@ -14,7 +15,7 @@ pub const ABOUT: About = About {
         "每个成员每周期只询问一个成员；加入、失效、归来与离开的消息随之通过 Gossip 传播。",
     ),
     source: "Das, Gupta, Motivala: SWIM, Scalable Weakly-consistent Infection-style Process Group Membership Protocol, 2002",
-    parts: &[Part { name: "node", prefix: "n", usual: 6, least: 1 }],
+    parts: &[Part { name: "node", prefix: "n", usual: 6, least: 1, is_client: false }],
     roles: &[
         Role { name: "active", word: words("member", "成员"), letter: "A" },
         Role { name: "joining", word: words("joining", "加入中"), letter: "J" },
@@ -57,11 +58,13 @@ pub const ABOUT: About = About {
     bugs: &[
         Bug {
             name: "no-refutation",
+            rule: Some(words("When you are suspected, announce that you are active", "被怀疑时声明自己仍活跃")),
             what: words("A member that hears that it is suspected says nothing.", "成员听说自己被怀疑，却不作声。"),
             breaks: "refutation",
         },
         Bug {
             name: "incarnation-not-raised",
+            rule: Some(words("Raise your incarnation to refute a suspicion", "反驳怀疑时增加自己的世代号")),
             what: words(
                 "A suspected member announces that it is active, but in the same incarnation. So no other member may believe it.",
                 "它声明自己活跃，但世代号不变，于是没有人可以相信。",
@@ -70,6 +73,7 @@ pub const ABOUT: About = About {
         },
         Bug {
             name: "left-can-return",
+            rule: Some(words("Ignore old news about a member that has left", "忽略关于已离开成员的旧消息")),
             what: words(
                 "News that a node is active counts even after the node has left, however old the news is.",
                 "即使某节点已离开，说它活跃的消息仍被采信，不管多旧。",
@@ -78,6 +82,7 @@ pub const ABOUT: About = About {
         },
         Bug {
             name: "no-authentication",
+            rule: Some(words("Admit only nodes that have the right key", "只接纳密钥正确的节点")),
             what: words("A node is admitted whatever its key is.", "不看密钥，谁请求都接纳。"),
             breaks: "authenticated",
         },
@@ -105,8 +110,6 @@ pub const ABOUT: About = About {
         },
     ],
     settles: Span::secs(4),
-    liars: None,
-    page: "",
     scenarios: &[
         scenario!("intro"),
         scenario!("calm"),
@@ -120,7 +123,28 @@ pub const ABOUT: About = About {
         scenario!("left-can-return"),
         scenario!("no-authentication"),
     ],
+    best_scenarios: &["crash", "asked-by-others", "long-pause", "partition"],
+    timers: &[
+        TimerAction::new("period", "ask to join again", "再次请求加入").in_role("joining"),
+        TimerAction::new("period", "ping a member", "探测一个成员"),
+        TimerAction::new("ack", "ask others to ping", "请其他成员代为探测"),
+        TimerAction::new("suspicion", "declare a suspect failed", "宣告可疑成员失效"),
+    ],
+    sandbox: Sandbox {
+        changes: SANDBOX_CHANGES,
+        pace: Some(Span::millis(50)),
+        only_in_role: &[("join", "outside"), ("leave", "active")],
+        ..Sandbox::PLAIN
+    },
+    ..About::PLAIN
 };
+
+/// One node is left to join, and the table shows how the news spreads.
+const SANDBOX_CHANGES: &str = r#"
+picture = "grid"
+nodes = { node = 4 }
+config = { founders = 3 }
+"#;
 
 /// The labels at nodes that only this protocol uses.
 pub(super) const LABELS: &[netsplit_common::Words] = &[words("suspicion", "怀疑")];

@@ -3,6 +3,7 @@
 use netsplit_common::about::{About, Bug, Invariant, Measure, Part, Role, scenario, words};
 use netsplit_common::shared::answers::EVERY_REQUEST;
 use netsplit_common::shared::flood::BOUNDED;
+use netsplit_common::{Sandbox, TimerAction};
 use netsplit_sim::Span;
 
 /// The description of Raft that the page and the command show.
@@ -15,8 +16,8 @@ pub const ABOUT: About = About {
     ),
     source: "Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm (extended version), 2014",
     parts: &[
-        Part { name: "server", prefix: "n", usual: 5, least: 1 },
-        Part { name: "client", prefix: "c", usual: 1, least: 0 },
+        Part { name: "server", prefix: "n", usual: 5, least: 1, is_client: false },
+        Part { name: "client", prefix: "c", usual: 1, least: 0, is_client: true },
     ],
     roles: &[
         Role { name: "follower", word: words("follower", "跟随者"), letter: "F" },
@@ -43,8 +44,6 @@ pub const ABOUT: About = About {
         },
     ],
     settles: Span::ZERO,
-    liars: None,
-    page: "",
     scenarios: &[
         scenario!("intro"),
         // Always embedded, even without the gallery: the page shows it to newcomers at once.
@@ -77,6 +76,37 @@ pub const ABOUT: About = About {
         scenario!("four-servers"),
         scenario!("no-op"),
     ],
+    best_scenarios: &[
+        "calm",
+        "leader-crash",
+        "split-vote",
+        "four-servers",
+        "no-majority",
+        "minority-partition",
+        "vote-not-durable",
+        "commit-not-announced",
+        "no-up-to-date-check",
+        "figure-8-rule-off",
+        "no-op",
+        "lost-disk",
+        "pre-vote",
+        "check-quorum",
+        "snapshots",
+        "single-step-change",
+    ],
+    timers: &[
+        TimerAction::new("election", "check for a majority", "检查多数派").in_role("leader"),
+        TimerAction::new("election", "start an election", "发起选举"),
+        TimerAction::sends_heartbeats("heartbeat"),
+        TimerAction::resends("retry"),
+        TimerAction::new("silence", "stop trusting the leader", "不再信任领导者"),
+        TimerAction::new("transfer", "give up the transfer", "放弃移交"),
+        TimerAction::new("catch-up", "check the new servers", "检查新服务器"),
+    ],
+    // Its first election is the subject, and a write waits for it.
+    sandbox: Sandbox { pace: Some(Span::millis(50)), ..Sandbox::PLAIN },
+    textbook_script: Some("script/textbook-raft"),
+    ..About::PLAIN
 };
 
 const FIGURE_3: &str = "Raft (extended version), Figure 3";
@@ -143,6 +173,7 @@ const INVARIANTS: &[Invariant] = &[
 const BUGS: &[Bug] = &[
     Bug {
         name: "vote-not-durable",
+        rule: Some(words("Write the vote to the disk", "把投票写入磁盘")),
         what: words(
             "A server does not write its vote to the disk. After a restart it may vote twice in one term.",
             "投票没有写入磁盘：重启后的服务器可能在同一任期投两次票。",
@@ -151,6 +182,10 @@ const BUGS: &[Bug] = &[
     },
     Bug {
         name: "commit-older-terms",
+        rule: Some(words(
+            "Commit by counting copies only for entries of the current term",
+            "只有当前任期的条目，才能凭多数派存下而提交",
+        )),
         what: words(
             "A leader counts copies of entries from earlier terms and considers them committed (Figure 8).",
             "领导者对旧任期的条目也按副本数判定为已提交（图 8）。",
@@ -159,6 +194,7 @@ const BUGS: &[Bug] = &[
     },
     Bug {
         name: "no-up-to-date-check",
+        rule: Some(words("Vote only for a candidate whose log is up to date", "只投票给日志足够新的候选人")),
         what: words(
             "Servers vote for any candidate, even if its log is older than their own (§5.4.1).",
             "不比较日志新旧就投票，即使候选人的日志更旧（§5.4.1）。",
@@ -167,6 +203,7 @@ const BUGS: &[Bug] = &[
     },
     Bug {
         name: "no-conflict-truncation",
+        rule: Some(words("Delete entries that conflict with the leader's", "删除与领导者冲突的条目")),
         what: words(
             "A follower keeps entries that conflict with the leader's, and still confirms that it has the leader's.",
             "跟随者保留与领导者冲突的条目，却仍回复已有领导者的条目。",
@@ -175,6 +212,10 @@ const BUGS: &[Bug] = &[
     },
     Bug {
         name: "single-step-change",
+        rule: Some(words(
+            "While servers change, require a majority of both the old and the new ones",
+            "变更服务器期间，新旧两组都须达到多数",
+        )),
         what: words(
             "Several servers are added or removed in one step, without a joint configuration.",
             "一步增删多台服务器，不经过联合配置。",

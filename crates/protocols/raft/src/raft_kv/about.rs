@@ -1,6 +1,7 @@
 //! The catalogue description of the Raft store: roles, invariants, bugs and scenarios.
 
 use crate::raft;
+use netsplit_common::Sandbox;
 use netsplit_common::about::{About, Bug, Measure, Part, scenario, words};
 use netsplit_sim::Span;
 
@@ -14,12 +15,13 @@ pub const ABOUT: About = About {
     ),
     source: "Ongaro: Consensus: Bridging Theory and Practice (dissertation), chapter 6, 2014",
     parts: &[
-        Part { name: "server", prefix: "n", usual: 5, least: 1 },
-        Part { name: "client", prefix: "c", usual: 2, least: 0 },
+        Part { name: "server", prefix: "n", usual: 5, least: 1, is_client: false },
+        Part { name: "client", prefix: "c", usual: 2, least: 0, is_client: true },
     ],
     bugs: &[
         Bug {
             name: "double-apply",
+            rule: Some(words("Apply a repeated command only once", "重发的命令只执行一次")),
             what: words(
                 "Servers do not check whether they have already run a command. A repeated command takes effect again.",
                 "服务器不检查命令是否已执行过：重发的命令会再次生效。",
@@ -28,6 +30,7 @@ pub const ABOUT: About = About {
         },
         Bug {
             name: "stale-read",
+            rule: Some(words("Check that you still lead before you answer a read", "响应读请求前，确认自己仍是领导者")),
             what: words(
                 "A leader answers reads without checking that it still leads.",
                 "领导者不确认自己是否仍是领导者，就由自己的存储响应读请求。",
@@ -36,6 +39,7 @@ pub const ABOUT: About = About {
         },
         Bug {
             name: "leader-forgotten",
+            rule: Some(words("Do not vote while the leader's lease still runs", "领导者的租约到期之前不投票")),
             what: words(
                 "A server that learns of a later term forgets that it has just heard from a leader. It votes while that leader's lease still runs.",
                 "服务器得知更高的任期后，忘记自己刚听到过领导者，在该领导者的租约到期之前就投票。",
@@ -73,5 +77,16 @@ pub const ABOUT: About = About {
         scenario!("leader-forgotten"),
         scenario!("follower-read"),
     ],
+    best_scenarios: &[
+        "follower-read",
+        "cut-off-stale",
+        "stale-read",
+        "cut-off-read-index",
+        "lost-answers-no-sessions",
+        "lease-under-drift",
+    ],
+    // It serves nobody before its first election.
+    sandbox: Sandbox { ready_after: Some(Span::millis(300)), ..Sandbox::PLAIN },
+    textbook_script: None,
     ..raft::ABOUT
 };

@@ -1,5 +1,6 @@
 //! The catalogue description of the ABD registers: roles, invariants, bugs and scenarios.
 
+use netsplit_common::TimerAction;
 use netsplit_common::about::{About, Bug, Invariant, Measure, Part, Role, scenario, words};
 use netsplit_sim::Span;
 
@@ -13,8 +14,8 @@ pub const ABOUT: About = About {
     ),
     source: "Attiya, Bar-Noy, Dolev: Sharing Memory Robustly in Message-Passing Systems, 1995",
     parts: &[
-        Part { name: "server", prefix: "n", usual: 5, least: 1 },
-        Part { name: "client", prefix: "c", usual: 3, least: 0 },
+        Part { name: "server", prefix: "n", usual: 5, least: 1, is_client: false },
+        Part { name: "client", prefix: "c", usual: 3, least: 0, is_client: true },
     ],
     roles: &[
         Role { name: "server", word: words("server", "服务器"), letter: "S" },
@@ -38,8 +39,6 @@ pub const ABOUT: About = About {
         },
     ],
     settles: Span::secs(1),
-    liars: None,
-    page: "",
     scenarios: &[
         scenario!("intro"),
         scenario!("calm"),
@@ -52,6 +51,9 @@ pub const ABOUT: About = About {
         scenario!("tag-not-durable"),
         scenario!("waits-for-all"),
     ],
+    best_scenarios: &["no-majority", "no-write-back"],
+    timers: &[TimerAction::resends("retry")],
+    ..About::PLAIN
 };
 
 const INVARIANTS: &[Invariant] = &[
@@ -90,6 +92,7 @@ const INVARIANTS: &[Invariant] = &[
 const BUGS: &[Bug] = &[
     Bug {
         name: "no-write-back",
+        rule: Some(words("Store a value at a majority before a read returns it", "读返回之前，先把值写回多数服务器")),
         what: words(
             "A read returns the value that it found before a majority has stored it.",
             "读直接返回找到的值，不先写回多数服务器。",
@@ -98,6 +101,7 @@ const BUGS: &[Bug] = &[
     },
     Bug {
         name: "no-query-before-write",
+        rule: Some(words("Ask for the highest tag before you write", "写入前先查询最高的标签")),
         what: words(
             "A writer numbers its tags only by its own writes, as in the paper's version for a single writer.",
             "写者只按自己的写次数给标签编号，如论文的单写者版本那样。",
@@ -106,16 +110,19 @@ const BUGS: &[Bug] = &[
     },
     Bug {
         name: "minority-quorum",
+        rule: Some(words("Wait for more than half of the servers", "等待超过半数的服务器")),
         what: words("Half of the servers, rounded down, count as a quorum.", "半数服务器（向下取整）即算 Quorum。"),
         breaks: "atomic",
     },
     Bug {
         name: "tag-not-durable",
+        rule: Some(words("Keep the last tag that you used on the disk", "把最近用过的标签写入磁盘")),
         what: words("After a crash, a writer forgets which tags it has used.", "崩溃过的写者不记得自己用过哪些标签。"),
         breaks: "unique-tags",
     },
     Bug {
         name: "waits-for-all",
+        rule: Some(words("Continue as soon as a majority has answered", "多数服务器回答后就继续")),
         what: words("A round ends only when every server has answered.", "要等每台服务器都回答，一轮才结束。"),
         breaks: "minority-cannot-block",
     },

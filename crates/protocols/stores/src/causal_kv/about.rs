@@ -1,5 +1,6 @@
 //! The catalogue description of the causal store: roles, invariants, bugs and scenarios.
 
+use netsplit_common::TimerAction;
 use netsplit_common::about::{About, Bug, Invariant, Measure, Part, Role, scenario, words};
 use netsplit_common::shared::answers::EVERY_REQUEST;
 use netsplit_sim::Span;
@@ -14,8 +15,8 @@ pub const ABOUT: About = About {
     ),
     source: "Lloyd, Freedman, Kaminsky, Andersen: Don't Settle for Eventual (COPS), 2011",
     parts: &[
-        Part { name: "node", prefix: "n", usual: 6, least: 1 },
-        Part { name: "client", prefix: "c", usual: 3, least: 0 },
+        Part { name: "node", prefix: "n", usual: 6, least: 1, is_client: false },
+        Part { name: "client", prefix: "c", usual: 3, least: 0, is_client: true },
     ],
     roles: &[
         Role { name: "node", word: words("node", "节点"), letter: "N" },
@@ -40,8 +41,6 @@ pub const ABOUT: About = About {
         },
     ],
     settles: Span::millis(2_000),
-    liars: None,
-    page: "",
     scenarios: &[
         scenario!("intro"),
         scenario!("calm"),
@@ -52,6 +51,9 @@ pub const ABOUT: About = About {
         scenario!("forgets-reads"),
         scenario!("clock-not-raised"),
     ],
+    best_scenarios: &["no-dependency-check", "not-sequential"],
+    timers: &[TimerAction::resends("retry"), TimerAction::resends("tick")],
+    ..About::PLAIN
 };
 
 const INVARIANTS: &[Invariant] = &[
@@ -86,11 +88,13 @@ const INVARIANTS: &[Invariant] = &[
 const BUGS: &[Bug] = &[
     Bug {
         name: "no-dependency-check",
+        rule: Some(words("Show a write only after those that it depends on", "所依赖的写入显示后才显示该写入")),
         what: words("A write from another site is shown as soon as it arrives.", "其他站点的写入一到就显示。"),
         breaks: "causal",
     },
     Bug {
         name: "forgets-reads",
+        rule: Some(words("Make a write depend on what its client has read", "让写入依赖于客户端读到过的内容")),
         what: words(
             "A client remembers what it has written, but not what it has read.",
             "客户端记得所写，却不记得所读。",
@@ -99,6 +103,7 @@ const BUGS: &[Bug] = &[
     },
     Bug {
         name: "clock-not-raised",
+        rule: Some(words("Move the clock past every write that you see", "把时钟调到大于见过的每次写入")),
         what: words("A node counts only its own writes.", "节点只数自己的写入。"),
         breaks: "stamps-follow-causes",
     },

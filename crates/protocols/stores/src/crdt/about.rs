@@ -1,5 +1,6 @@
 //! The catalogue description of the CRDTs: roles, invariants, bugs and scenarios.
 
+use netsplit_common::TimerAction;
 use netsplit_common::about::{About, Bug, Field, FieldKind, Invariant, Measure, OpForm, Part, Role, scenario, words};
 use netsplit_sim::Span;
 
@@ -15,7 +16,7 @@ pub const ABOUT: About = About {
         "每个副本独自更新，并把状态发给邻居。见过相同更新的副本，状态相同。",
     ),
     source: "Shapiro, Preguiça, Baquero, Zawirski: Conflict-Free Replicated Data Types, 2011",
-    parts: &[Part { name: "replica", prefix: "n", usual: 4, least: 1 }],
+    parts: &[Part { name: "replica", prefix: "n", usual: 4, least: 1, is_client: false }],
     roles: &[Role { name: "replica", word: words("replica", "副本"), letter: "R" }],
     invariants: INVARIANTS,
     bugs: BUGS,
@@ -49,8 +50,6 @@ pub const ABOUT: About = About {
         },
     ],
     settles: Span::secs(1),
-    liars: None,
-    page: "",
     scenarios: &[
         scenario!("intro"),
         scenario!("calm"),
@@ -64,6 +63,9 @@ pub const ABOUT: About = About {
         scenario!("same-neighbour"),
         scenario!("below-zero"),
     ],
+    best_scenarios: &["add-wins", "non-idempotent-merge", "below-zero"],
+    timers: &[TimerAction::new("exchange", "send its state", "发送自身状态")],
+    ..About::PLAIN
 };
 
 const INVARIANTS: &[Invariant] = &[
@@ -102,6 +104,7 @@ const INVARIANTS: &[Invariant] = &[
 const BUGS: &[Bug] = &[
     Bug {
         name: "non-idempotent-merge",
+        rule: Some(words("Merge counters by taking the higher entry", "合并计数器时取较大的分量")),
         what: words(
             "A merge adds the entries of two counters instead of taking the higher one.",
             "合并计数器时把分量相加，而不是取较大者。",
@@ -110,6 +113,7 @@ const BUGS: &[Bug] = &[
     },
     Bug {
         name: "clock-reset",
+        rule: Some(words("After a restart, continue the numbering of updates", "重启后接着原来的编号给更新编号")),
         what: words(
             "A restarted replica numbers its updates from the beginning again.",
             "重启的副本从头开始给更新编号。",
@@ -118,11 +122,16 @@ const BUGS: &[Bug] = &[
     },
     Bug {
         name: "no-tombstone",
+        rule: Some(words("Leave a tombstone for a removed element", "为移除的元素留下墓碑")),
         what: words("A remove deletes what it sees and leaves no tombstone.", "移除只是删掉看到的，不留下任何墓碑。"),
         breaks: "only-grows",
     },
     Bug {
         name: "ties-kept",
+        rule: Some(words(
+            "Break ties between writes in the same way at every replica",
+            "写入编号相同时，所有副本按同一规则取舍",
+        )),
         what: words(
             "If two writes have the same number, every replica keeps the one that it has.",
             "两次写编号相同时，每个副本保留自己已有的。",
@@ -131,6 +140,7 @@ const BUGS: &[Bug] = &[
     },
     Bug {
         name: "same-neighbour",
+        rule: Some(words("Send your state to different neighbours", "把状态发给不同的邻居")),
         what: words("A replica sends its state to the same neighbour every time.", "副本每次都把状态发给同一个邻居。"),
         breaks: "updates-spread",
     },

@@ -1,5 +1,6 @@
 //! The catalogue description of the quorum store: roles, invariants, bugs and scenarios.
 
+use netsplit_common::TimerAction;
 use netsplit_common::about::{About, Bug, Invariant, Measure, Part, Role, scenario, words};
 use netsplit_common::shared::answers::EVERY_REQUEST;
 use netsplit_sim::Span;
@@ -14,8 +15,8 @@ pub const ABOUT: About = About {
     ),
     source: "DeCandia et al.: Dynamo: Amazon's Highly Available Key-value Store, 2007; Gifford: Weighted Voting for Replicated Data, 1979",
     parts: &[
-        Part { name: "node", prefix: "n", usual: 5, least: 1 },
-        Part { name: "client", prefix: "c", usual: 2, least: 0 },
+        Part { name: "node", prefix: "n", usual: 5, least: 1, is_client: false },
+        Part { name: "client", prefix: "c", usual: 2, least: 0, is_client: true },
     ],
     roles: &[
         Role { name: "replica", word: words("replica", "副本"), letter: "R" },
@@ -42,8 +43,6 @@ pub const ABOUT: About = About {
         },
     ],
     settles: Span::millis(2_000),
-    liars: None,
-    page: "",
     scenarios: &[
         scenario!("intro"),
         scenario!("calm"),
@@ -59,6 +58,23 @@ pub const ABOUT: About = About {
         scenario!("quorum-counts-hints"),
         scenario!("forgets-refusals"),
     ],
+    best_scenarios: &[
+        "stale-at-one",
+        "refused-at-quorum",
+        "siblings",
+        "last-write-wins",
+        "read-repair",
+        "no-tombstones",
+        "quorum-counts-hints",
+        "not-linearizable",
+    ],
+    timers: &[
+        TimerAction::new("hurry", "ask again", "再次询问"),
+        TimerAction::new("give up", "give up the request", "放弃请求"),
+        TimerAction::new("tick", "hand on held writes", "转交暂存的写入"),
+        TimerAction::new("compare", "compare replicas", "比较副本"),
+    ],
+    ..About::PLAIN
 };
 
 const INVARIANTS: &[Invariant] = &[
@@ -122,6 +138,10 @@ const INVARIANTS: &[Invariant] = &[
 const BUGS: &[Bug] = &[
     Bug {
         name: "last-write-wins",
+        rule: Some(words(
+            "Order versions by causality, not by the writers' clocks",
+            "按因果关系而不是写者的时钟给版本排序",
+        )),
         what: words(
             "Of two versions, the one with the later time stamp wins, and time stamps come from the writers' clocks.",
             "两个版本中时间戳较晚者留下，而时间戳就是写者的时钟读数。",
@@ -130,11 +150,13 @@ const BUGS: &[Bug] = &[
     },
     Bug {
         name: "no-tombstones",
+        rule: Some(words("Leave a tombstone for a deleted key", "为删除的键留下墓碑")),
         what: words("A delete removes the key and leaves no tombstone.", "删除直接移除键，不留任何记录。"),
         breaks: "no-lost-write",
     },
     Bug {
         name: "quorum-counts-hints",
+        rule: Some(words("Count only a key's home nodes towards the write quorum", "写 Quorum 只计入键的驻地节点")),
         what: words(
             "A write that another node keeps for a home node counts towards W.",
             "由别的节点代管的写入，也计入 W。",
@@ -143,6 +165,7 @@ const BUGS: &[Bug] = &[
     },
     Bug {
         name: "forgets-refusals",
+        rule: Some(words("Remember a refused compare-and-set", "记住已拒绝的比较并设置")),
         what: words(
             "The primary forgets a refused compare-and-set, and carries out a late copy of the request.",
             "主副本不记得已拒绝的比较并设置，会执行迟到的同一请求。",

@@ -1,5 +1,6 @@
 //! The catalogue description of the sharded store: roles, invariants, bugs and scenarios.
 
+use netsplit_common::TimerAction;
 use netsplit_common::about::{About, Bug, Invariant, Measure, OpForm, Part, Role, scenario, words};
 use netsplit_common::shared::answers::EVERY_REQUEST;
 use netsplit_common::shared::kv;
@@ -15,8 +16,8 @@ pub const ABOUT: About = About {
     ),
     source: "Karger, Lehman, Leighton, Panigrahy, Levine, Lewin: Consistent Hashing and Random Trees, 1997",
     parts: &[
-        Part { name: "node", prefix: "n", usual: 5, least: 1 },
-        Part { name: "client", prefix: "c", usual: 2, least: 0 },
+        Part { name: "node", prefix: "n", usual: 5, least: 1, is_client: false },
+        Part { name: "client", prefix: "c", usual: 2, least: 0, is_client: true },
     ],
     roles: &[
         Role { name: "member", word: words("member", "成员"), letter: "M" },
@@ -53,8 +54,6 @@ pub const ABOUT: About = About {
         },
     ],
     settles: Span::millis(1_500),
-    liars: None,
-    page: "",
     scenarios: &[
         scenario!("intro"),
         scenario!("calm"),
@@ -70,6 +69,12 @@ pub const ABOUT: About = About {
         scenario!("new-primary-wins"),
         scenario!("one-point"),
     ],
+    best_scenarios: &["join", "one-point", "fallback", "modulo-placement"],
+    timers: &[
+        TimerAction::new("tick", "resend and hand over keys", "重发并移交键"),
+        TimerAction::new("retry", "ask another node", "改问另一个节点"),
+    ],
+    ..About::PLAIN
 };
 
 const INVARIANTS: &[Invariant] = &[
@@ -120,11 +125,13 @@ const INVARIANTS: &[Invariant] = &[
 const BUGS: &[Bug] = &[
     Bug {
         name: "modulo-placement",
+        rule: Some(words("Place keys by consistent hashing", "用一致性哈希放置键")),
         what: words("A key's place is its hash modulo the number of members.", "键的位置是其哈希值对成员数取模。"),
         breaks: "monotone",
     },
     Bug {
         name: "fallback-reads-deleted",
+        rule: Some(words("Leave a tombstone at every owner of a deleted key", "删除键时在每个拥有者处留下墓碑")),
         what: words(
             "A delete removes the key at the primary without a tombstone, and the other owners keep it.",
             "删除只在主节点上移除键，不留墓碑，其他拥有者仍保留。",
@@ -133,11 +140,13 @@ const BUGS: &[Bug] = &[
     },
     Bug {
         name: "drops-before-handover",
+        rule: Some(words("Keep a key until its new owners have it", "新的拥有者拿到键之前一直保留它")),
         what: words("A node deletes a key as soon as it no longer owns it.", "节点立即丢弃不再归它的键。"),
         breaks: "no-copy-lost",
     },
     Bug {
         name: "no-handover",
+        rule: Some(words("Send keys to their new owners when members change", "成员变化时把键移交给新的拥有者")),
         what: words(
             "When members change, no node sends its keys to the new owners.",
             "成员变化时，没有节点移交所持有的键。",
@@ -146,6 +155,7 @@ const BUGS: &[Bug] = &[
     },
     Bug {
         name: "answers-too-soon",
+        rule: Some(words("Confirm a write only when the other owners have it", "其他拥有者拿到写入后才确认")),
         what: words(
             "The primary confirms a write before the other owners have it.",
             "主节点在其他拥有者拿到之前就回复写入完成。",
@@ -154,6 +164,7 @@ const BUGS: &[Bug] = &[
     },
     Bug {
         name: "counts-changes",
+        rule: Some(words("Compare lists of members before you give up a key", "丢弃键之前比较成员名单")),
         what: words(
             "Before they delete a key, nodes compare how many joins and leaves they know, not who the members are.",
             "丢弃键之前，节点只比较各自所知的加入与离开次数，而不比较成员名单。",
@@ -162,6 +173,7 @@ const BUGS: &[Bug] = &[
     },
     Bug {
         name: "new-primary-wins",
+        rule: Some(words("Do not let a late request overwrite newer writes", "不让迟到的请求覆盖更新的写入")),
         what: words(
             "A write by a new primary replaces everything written before, even if its request is old and arrives late.",
             "新主节点写入的内容会取代以前的一切，哪怕那是迟到的旧请求。",

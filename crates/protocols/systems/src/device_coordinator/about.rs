@@ -1,6 +1,7 @@
 //! The catalogue description of the device coordinator: roles, invariants, bugs and scenarios.
 
 use netsplit_common::about::{About, Bug, Invariant, Measure, Part, Role, scenario, words};
+use netsplit_common::{Sandbox, TimerAction};
 use netsplit_sim::Span;
 
 /// The protocol, described.
@@ -13,8 +14,8 @@ pub const ABOUT: About = About {
     ),
     source: "Schneider: Implementing Fault-Tolerant Services Using the State Machine Approach, 1990",
     parts: &[
-        Part { name: "coordinator", prefix: "n", usual: 4, least: 1 },
-        Part { name: "device", prefix: "d", usual: 3, least: 0 },
+        Part { name: "coordinator", prefix: "n", usual: 4, least: 1, is_client: false },
+        Part { name: "device", prefix: "d", usual: 3, least: 0, is_client: false },
     ],
     roles: &[
         Role { name: "leader", word: words("leading", "领导中"), letter: "L" },
@@ -38,7 +39,6 @@ pub const ABOUT: About = About {
     ],
     settles: Span::millis(6_500), // the patience of catches-up, and some
     liars: None,                  // with PBFT some may lie, but that is not the usual core
-    page: "",
     scenarios: &[
         scenario!("overview"),
         scenario!("calm"),
@@ -54,6 +54,12 @@ pub const ABOUT: About = About {
         scenario!("position-not-durable"),
         scenario!("gap-not-noticed"),
     ],
+    best_scenarios: &["policy-on-the-way", "liar-over-raft"],
+    timers: &[TimerAction::new("poll", "ask for news", "询问新进展")],
+    nested: &[&netsplit_raft::raft::ABOUT, &netsplit_consensus::multi_paxos::ABOUT, &netsplit_consensus::pbft::ABOUT],
+    // It serves nobody before its first election.
+    sandbox: Sandbox { ready_after: Some(Span::millis(300)), ..Sandbox::PLAIN },
+    ..About::PLAIN
 };
 
 const SOURCE: &str = "Schneider 1990, section 3";
@@ -105,6 +111,7 @@ const INVARIANTS: &[Invariant] = &[
 const BUGS: &[Bug] = &[
     Bug {
         name: "policy-from-stale-replica",
+        rule: Some(words("Check the policy at the operation's place in the order", "在操作所排的位置上检查策略")),
         what: words(
             "The coordinator checks the policy that it knows when it receives the request. Nobody checks the policy at the operation's place.",
             "协调者只按收到请求时所知的策略检查，没有人检查操作所在位置的策略。",
@@ -113,6 +120,7 @@ const BUGS: &[Bug] = &[
     },
     Bug {
         name: "position-not-durable",
+        rule: Some(words("Write the device's place in the order to the disk", "把设备执行到的位置写入磁盘")),
         what: words(
             "A device does not write down its place. After a restart it begins with the first one again.",
             "设备不记录其位置：重启后又从第一个位置开始。",
@@ -121,6 +129,7 @@ const BUGS: &[Bug] = &[
     },
     Bug {
         name: "gap-not-noticed",
+        rule: Some(words("Carry out an operation only after all earlier ones", "前面的操作都执行后才执行下一个")),
         what: words(
             "A device carries out the next operation that it receives, even if it lacks an earlier one.",
             "设备执行接下来被告知的操作，即使缺少其前面的内容。",

@@ -2,6 +2,7 @@
 
 use netsplit_common::about::{About, Bug, Invariant, Measure, Part, Role, scenario, words};
 use netsplit_common::shared::answers::EVERY_REQUEST;
+use netsplit_common::{Sandbox, TimerAction};
 use netsplit_sim::Span;
 
 /// The store, described.
@@ -14,9 +15,9 @@ pub const ABOUT: About = About {
     ),
     source: "The TiKV documentation: Deep Dive; Peng, Dabek: Large-scale Incremental Processing Using Distributed Transactions and Notifications, 2010",
     parts: &[
-        Part { name: "store", prefix: "n", usual: 4, least: 2 },
-        Part { name: "driver", prefix: "d", usual: 3, least: 1 },
-        Part { name: "client", prefix: "c", usual: 2, least: 0 },
+        Part { name: "store", prefix: "n", usual: 4, least: 2, is_client: false },
+        Part { name: "driver", prefix: "d", usual: 3, least: 1, is_client: false },
+        Part { name: "client", prefix: "c", usual: 2, least: 0, is_client: true },
     ],
     roles: &[
         Role { name: "leader", word: words("leads regions", "领导 Region"), letter: "L" },
@@ -90,6 +91,10 @@ pub const ABOUT: About = About {
     bugs: &[
         Bug {
             name: "old-epoch-accepted",
+            rule: Some(words(
+                "Check the region's epoch again when you apply a request",
+                "应用请求时再次检查 Region 的 Epoch",
+            )),
             what: words(
                 "A region's epoch is looked at when a request comes, and not again when it is applied.",
                 "只在请求到达时检查 Region 的 Epoch，应用时不再检查。",
@@ -98,6 +103,7 @@ pub const ABOUT: About = About {
         },
         Bug {
             name: "split-starts-early",
+            rule: Some(words("Start a new region's replica only once", "新 Region 的副本只启动一次")),
             what: words(
                 "A replica of a new region starts with the first message for it, and starts again when its store applies the split.",
                 "新 Region 的副本收到第一条消息就启动，所在节点应用拆分时又重新启动。",
@@ -106,6 +112,7 @@ pub const ABOUT: About = About {
         },
         Bug {
             name: "primary-not-looked-up",
+            rule: Some(words("Ask the primary key before you remove an old lock", "移除旧锁之前先询问主键")),
             what: words(
                 "A lock that has been there for long is removed, without asking the primary key.",
                 "存在已久的锁直接被移除，而不询问主键。",
@@ -114,6 +121,7 @@ pub const ABOUT: About = About {
         },
         Bug {
             name: "timestamps-not-reserved",
+            rule: Some(words("Reserve timestamps before you hand them out", "时间戳先预留再发放")),
             what: words(
                 "The driver hands out timestamps that it has not reserved. The next leader hands them out again.",
                 "调度器发放未预留的时间戳，下一任领导者会再次发放。",
@@ -122,6 +130,7 @@ pub const ABOUT: About = About {
         },
         Bug {
             name: "removed-twice",
+            rule: Some(words("Ignore a late order to remove a replica", "忽略迟到的副本移除命令")),
             what: words(
                 "A late order to remove a replica removes the one that has been added since.",
                 "迟到的移除命令移除了后来新增的副本。",
@@ -130,6 +139,7 @@ pub const ABOUT: About = About {
         },
         Bug {
             name: "late-split-overwrites",
+            rule: Some(words("Keep an existing replica when you apply a split", "应用拆分时保留已有的副本")),
             what: words(
                 "A store applies a split late, and overwrites the replica of the new region that it has got meanwhile.",
                 "存储节点很晚才应用拆分，覆盖了它在此期间得到的新 Region 副本。",
@@ -138,6 +148,10 @@ pub const ABOUT: About = About {
         },
         Bug {
             name: "snapshot-skips-split",
+            rule: Some(words(
+                "Start the new region's replica even if a snapshot skipped the split",
+                "即使快照跳过了拆分，也启动新 Region 的副本",
+            )),
             what: words(
                 "A store that skips a split by a snapshot never starts its replica of the new region.",
                 "通过快照跳过拆分的存储节点，永远不会启动新 Region 的副本。",
@@ -146,6 +160,7 @@ pub const ABOUT: About = About {
         },
         Bug {
             name: "late-lock-accepted",
+            rule: Some(words("Refuse a lock for a transaction that has committed", "拒绝为已提交的事务加锁")),
             what: words(
                 "A late request locks a key for a transaction that committed long ago. Its old value is committed again.",
                 "迟到的请求为早已提交的事务锁住一个键，它的旧值被再次提交。",
@@ -169,7 +184,6 @@ pub const ABOUT: About = About {
         },
     ],
     settles: Span::secs(6),
-    page: "",
     scenarios: &[
         scenario!("intro"),
         scenario!("calm"),
@@ -191,6 +205,14 @@ pub const ABOUT: About = About {
         scenario!("snapshot-skips-split"),
         scenario!("late-lock-accepted"),
     ],
+    best_scenarios: &["split", "store-lost", "write-skew"],
+    timers: &[
+        TimerAction::new("tick", "check the regions", "检查各 Region"),
+        TimerAction::new("later", "try again", "重试"),
+    ],
+    nested: &[&netsplit_raft::raft::ABOUT],
+    // It serves nobody before its first election.
+    sandbox: Sandbox { ready_after: Some(Span::millis(500)), ..Sandbox::PLAIN },
     ..About::PLAIN
 };
 

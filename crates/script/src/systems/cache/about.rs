@@ -2,6 +2,7 @@
 
 use crate::systems::System;
 use netsplit_common::about::{scenario, words};
+use netsplit_common::{Sandbox, TimerAction};
 
 pub static SYSTEM: System = System {
     name: "cache",
@@ -45,4 +46,16 @@ pub static SYSTEM: System = System {
         scenario!("stampede"),
         scenario!("lost-invalidation"),
     ],
+    rules: &[
+        ("stale-set", words("Accept a value only with a valid lease", "只接受带有效租约的值")),
+        ("thundering-herd", words("Give a key's lease to one client at a time", "一个键的租约同时只给一个客户端")),
+        ("lost-invalidation", words("Repeat a delete until the cache confirms it", "重发删除，直到缓存确认")),
+    ],
+    best_scenarios: &["stale-set", "stampede", "lost-invalidation"],
+    timers: &[
+        TimerAction::new("tail", "send the invalidations", "发送失效通知").pacing(),
+        TimerAction::new("expire", "end the lease", "结束租约"),
+        TimerAction::resends("resend"),
+    ],
+    sandbox: Sandbox::PLAIN,
 };

@@ -2,6 +2,7 @@
 
 use crate::systems::System;
 use netsplit_common::about::{scenario, words};
+use netsplit_common::{Sandbox, TimerAction};
 
 pub static SYSTEM: System = System {
     name: "chain-replication",
@@ -49,4 +50,16 @@ pub static SYSTEM: System = System {
         scenario!("gap"),
         scenario!("early-tail"),
     ],
+    rules: &[
+        ("no-lease", words("Answer queries only while you have a lease", "只在持有租约时响应查询")),
+        ("ignores-gap", words("Accept an update only after all earlier ones", "收到所有更早的更新后才接受下一个")),
+        ("early-tail", words("As a new tail, wait for the history before you answer", "新链尾收到历史后才响应查询")),
+    ],
+    best_scenarios: &["calm", "removed-tail", "gap"],
+    timers: &[
+        TimerAction::sends_heartbeats("tick"),
+        TimerAction::resends("retry"),
+        TimerAction::new("check", "remove silent servers", "移除无响应的服务器"),
+    ],
+    sandbox: Sandbox::PLAIN,
 };

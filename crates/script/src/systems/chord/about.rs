@@ -2,6 +2,7 @@
 
 use crate::systems::System;
 use netsplit_common::about::{scenario, words};
+use netsplit_common::{Sandbox, TimerAction};
 
 pub static SYSTEM: System = System {
     name: "chord",
@@ -43,4 +44,24 @@ pub static SYSTEM: System = System {
         scenario!("adopt-unchecked"),
         scenario!("one-founder"),
     ],
+    rules: &[
+        (
+            "join-without-list",
+            words("Copy the successor's list of successors when you join", "加入时复制后继的后继列表"),
+        ),
+        (
+            "adopt-unchecked",
+            words("Check that a node is alive before you make it your successor", "确认节点存活后才把它作为后继"),
+        ),
+    ],
+    best_scenarios: &["calm", "fingers", "join-without-list", "one-founder"],
+    timers: &[
+        TimerAction::new("stabilise", "ask to join", "请求加入").in_role("joining"),
+        TimerAction::new("stabilise", "check the successor", "检查后继"),
+        TimerAction::new("give_up", "give up the lookup", "放弃查找"),
+        TimerAction::new("silent", "declare a node dead", "宣告节点失效"),
+    ],
+    sandbox: Sandbox { changes: SANDBOX_CHANGES, ..Sandbox::PLAIN },
 };
+
+const SANDBOX_CHANGES: &str = "config = { start-with-fingers = true }";

@@ -2,6 +2,7 @@
 
 use crate::systems::System;
 use netsplit_common::about::{scenario, words};
+use netsplit_common::{Sandbox, TimerAction};
 
 pub static SYSTEM: System = System {
     name: "kafka-replication",
@@ -50,6 +51,29 @@ pub static SYSTEM: System = System {
         scenario!("acks-one"),
         scenario!("unclean-election"),
         scenario!("truncate-to-watermark"),
-        scenario!("early-isr-join"), scenario!("min-insync-one"),
+        scenario!("early-isr-join"),
+        scenario!("min-insync-one"),
     ],
+    rules: &[
+        (
+            "truncate-to-watermark",
+            words("Truncate the log only where it differs from the leader's", "只从与领导者分歧之处截断日志"),
+        ),
+        (
+            "early-isr-join",
+            words(
+                "Count a follower as in sync only when it has every committed record",
+                "跟随者拥有全部已提交记录后才加入 ISR",
+            ),
+        ),
+    ],
+    best_scenarios: &["acks-one", "min-insync-one", "unclean-election", "truncate-to-watermark"],
+    timers: &[
+        TimerAction::new("tick", "fetch from the leader", "从领导者拉取").in_role("follower"),
+        TimerAction::sends_heartbeats("tick"),
+        TimerAction::resends("retry"),
+        TimerAction::new("lagging", "drop a follower from the ISR", "把跟随者移出 ISR"),
+        TimerAction::new("session", "declare a broker dead", "宣告 broker 失效"),
+    ],
+    sandbox: Sandbox::PLAIN,
 };

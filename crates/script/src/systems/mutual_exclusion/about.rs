@@ -2,6 +2,7 @@
 
 use crate::systems::System;
 use netsplit_common::about::{scenario, words};
+use netsplit_common::{Sandbox, TimerAction};
 
 pub static SYSTEM: System = System {
     name: "mutual-exclusion",
@@ -40,4 +41,19 @@ pub static SYSTEM: System = System {
         scenario!("stale-permission"),
         scenario!("duplicate-token"),
     ],
+    rules: &[
+        ("no-tie-break", words("Order requests with equal timestamps by their nodes", "时间戳相同的请求按节点排序")),
+        (
+            "stale-permission",
+            words("Count a permission only for the request that it answers", "许可只对相应的请求有效"),
+        ),
+        ("duplicate-token", words("Ignore a token that you have had already", "忽略已经收到过的令牌")),
+    ],
+    best_scenarios: &["ricart-agrawala", "token-ring", "tie-deadlock", "duplicate-token"],
+    timers: &[
+        TimerAction::new("leave", "leave the section", "离开临界区"),
+        TimerAction::new("rest", "pass the token on", "传出令牌"),
+        TimerAction::resends("resend"),
+    ],
+    sandbox: Sandbox::PLAIN,
 };

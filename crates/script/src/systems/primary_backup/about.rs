@@ -2,6 +2,7 @@
 
 use crate::systems::System;
 use netsplit_common::about::{scenario, words};
+use netsplit_common::{Sandbox, TimerAction};
 
 pub static SYSTEM: System = System {
     name: "primary-backup",
@@ -50,4 +51,23 @@ pub static SYSTEM: System = System {
         scenario!("two-primaries"),
         scenario!("semi-sync-timeout"),
     ],
+    rules: &[
+        (
+            "read-ignores-lag",
+            words(
+                "Answer a read only after applying the client's last write",
+                "应用了客户端的上一次写入后才响应读请求",
+            ),
+        ),
+        ("no-fencing", words("Refuse the log of a primary that was replaced", "拒绝已被替换的主节点的日志")),
+        ("falls-back-to-async", words("Wait for the backups, however long they take", "无论多久都等待备节点")),
+    ],
+    best_scenarios: &["async-failover", "semi-sync-timeout", "replica-lag", "two-primaries"],
+    timers: &[
+        TimerAction::sends_heartbeats("tick"),
+        TimerAction::resends("retry"),
+        TimerAction::new("give_up", "commit without backups", "不等备份就提交"),
+        TimerAction::new("silence", "start a failover", "发起故障转移"),
+    ],
+    sandbox: Sandbox::PLAIN,
 };

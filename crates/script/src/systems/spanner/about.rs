@@ -2,6 +2,8 @@
 
 use crate::systems::System;
 use netsplit_common::about::{scenario, words};
+use netsplit_common::{Sandbox, TimerAction};
+use netsplit_sim::Span;
 
 pub static SYSTEM: System = System {
     name: "spanner",
@@ -48,4 +50,25 @@ pub static SYSTEM: System = System {
         scenario!("no-commit-wait"),
         scenario!("no-safe-time"),
     ],
+    rules: &[
+        (
+            "no-commit-wait",
+            words("Announce a commit only when its timestamp has surely passed", "提交时间戳确定已过去后才宣布提交"),
+        ),
+        (
+            "no-safe-time",
+            words(
+                "Delay a read while a prepared transaction may commit before it",
+                "已准备的事务可能在读之前提交时，推迟该读请求",
+            ),
+        ),
+    ],
+    best_scenarios: &["no-commit-wait", "clock-outside-bound", "wound-wait", "no-safe-time"],
+    timers: &[
+        TimerAction::new("commit_wait", "end the commit wait", "结束提交等待"),
+        TimerAction::new("expire", "stop waiting for the client", "不再等待客户端"),
+        TimerAction::resends("resend"),
+    ],
+    // A transfer takes two round trips and the commit wait.
+    sandbox: Sandbox { pace: Some(Span::millis(20)), ..Sandbox::PLAIN },
 };

@@ -9,7 +9,7 @@ mod texts;
 
 pub use hint::{Hint, hint};
 pub use netsplit_run::puzzle::{Effect, Move, Puzzle, Question, RuleOff};
-pub use texts::{instruction, rule_text};
+pub use texts::instruction;
 
 use netsplit_run::branches::begun;
 use netsplit_run::by_hand::{is_paced, send_paced};

@@ -2,19 +2,10 @@
 
 use super::{Move, PuzzleVerdict, RuleReplay};
 use crate::lesson::hit;
-use netsplit_analysis::bug_rules;
-use netsplit_protocols::{Bug, label};
+use netsplit_protocols::label;
 use netsplit_run::puzzle::{MessageAction, WaitingMessage};
-use netsplit_run::{Session, Tree, faults, timers};
+use netsplit_run::{Session, Tree, faults};
 use netsplit_sim::{Bilingual, Intervention, Localise, told};
-
-/// The rule that a bug switches off. A script has no words for its rules, so its bug's name stands for it.
-pub fn rule_text(bug: &Bug, protocol: &str) -> Bilingual {
-    match bug_rules(protocol).iter().find(|rule| rule.bug == bug.name) {
-        Some(rule) => rule.text.localise(),
-        None => told!("{}", "{}", bug.name),
-    }
-}
 
 /// Tells somebody to make a move at the cursor.
 pub fn instruction(next: &Move, session: &dyn Session) -> Bilingual {
@@ -38,7 +29,7 @@ pub fn instruction(next: &Move, session: &dyn Session) -> Bilingual {
             };
             // The inbox calls a timer by what it does.
             let role = node.and_then(|node| Some(node.face.as_ref()?.role));
-            let action = timers::action(&session.scenario().protocol, timer.name, role);
+            let action = session.about().timer_action(timer.name, role);
             let timer = action.map_or_else(|| label(timer.name).localise(), |it| it.words.localise());
             told!([timer], "Let {who}'s timer “{timer}” expire.", "让 {who} 的定时器“{timer}”到期。")
         }

@@ -15,7 +15,6 @@ use crate::app::state::State;
 use crate::app::state::analysis::why::Why;
 use crate::app::state::shell::ui::Text;
 use crate::locale::word;
-use netsplit_analysis::bug_rules;
 use netsplit_analysis::why::DEADLOCK;
 use netsplit_exchange::Sequence;
 use netsplit_text::{Words, words};
@@ -105,7 +104,7 @@ pub(crate) fn story(app: &App) -> Html {
 /// The button that replays the run without its bug, unless the panel of rules is in view or has no room.
 fn switch_on(app: &App, State { run, ui, lesson, .. }: &State, why: &Why) -> Option<Html> {
     let bug = why.story()?.bug.as_deref()?;
-    let rule = bug_rules(run.about().name).iter().find(|rule| rule.bug == bug)?;
+    let rule = run.about().bugs_with_rules().find(|rule| rule.name == bug)?;
     let is_in_view = ui.text == Some(Text::Break) && ui.left_open && !browser::is_small();
     let app = app.clone();
     let onclick = Callback::from(move |_| {

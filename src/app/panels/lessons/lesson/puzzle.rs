@@ -15,7 +15,7 @@ use crate::app::state::playing::run::CurrentRun;
 use crate::app::state::shell::command::Command;
 use crate::locale::Language;
 use netsplit_run::puzzle::RuleOff;
-use netsplit_teaching::lesson::puzzle::{Hint, PuzzleVerdict, instruction, rule_text, violation};
+use netsplit_teaching::lesson::puzzle::{Hint, PuzzleVerdict, instruction, violation};
 use netsplit_text::{Bilingual, Localise, Words, told, words};
 use yew::prelude::*;
 
@@ -69,7 +69,7 @@ fn task(app: &App, lesson: &LessonState, open: &PuzzleState, run: &CurrentRun, l
     let how = html! { <p class="faint">{ language.of(HOW) }</p> };
     match &open.puzzle.rule_off {
         RuleOff::Bug(bug) => {
-            let rule = rule_text(bug, run.about().name);
+            let rule = bug.rule_text();
             // A script describes its bug, and not the rule.
             let described = run.session().scenario().script().map(|_| bug.what.localise());
             let rule = match (&open.rule_on, described) {

@@ -11,7 +11,7 @@ use crate::app::panels::use_app;
 use crate::app::panels::widgets::controls::{icon_button, on_command};
 use crate::app::state::shell::command::Command;
 use crate::locale::word;
-use netsplit_analysis::{BugRule, bug_rules};
+use netsplit_protocols::Bug;
 use netsplit_teaching::address::Address;
 use netsplit_teaching::lesson::puzzle_of_bug;
 use netsplit_text::{Words, told, words};
@@ -52,7 +52,7 @@ pub(crate) fn BreakPanel() -> Html {
                 { icon_button(Icon::Close, language.of(word::CLOSE), act(&app, break_rule::close)) }
             </div>
             <p class="faint">{ language.pick(how) }</p>
-            <ul>{ for bug_rules(about.name).iter().map(|it| rule(&app, it)) }</ul>
+            <ul>{ for about.bugs_with_rules().map(|it| rule(&app, it)) }</ul>
             if app.state().offers_rule_change() {
                 <button type="button" class="link" onclick={on_command(&app, Command::ChangeRule)}>{ language.of(OTHER_RULE) }</button>
             }
@@ -65,34 +65,33 @@ pub(crate) fn BreakPanel() -> Html {
     }
 }
 
-fn rule(app: &App, rule: &'static BugRule) -> Html {
+fn rule(app: &App, rule: &'static Bug) -> Html {
     let state = app.state();
     let (run, language, trial) = (&state.run, state.ui.language, state.rule_trial.as_ref());
     let is_off = match trial.filter(|trial| trial.is_searching()) {
         Some(trial) => trial.rule == rule,
-        None => run.session().scenario().bugs.iter().any(|name| name == rule.bug),
+        None => run.session().scenario().bugs.iter().any(|name| name == rule.name),
     };
     let switch = if is_off { break_rule::switch_on } else { break_rule::switch_off };
     // A story or a find's notes say themselves what the bug does.
     let is_told = state.story().is_some() || run.told_find().is_some();
-    let bug = run.about().bugs.iter().find(|bug| is_off && !is_told && bug.name == rule.bug);
     html! {
-        <li class="break-rule" data-rule={rule.bug}>
+        <li class="break-rule" data-rule={rule.name}>
             <button type="button" role="switch" id={switch_id(rule)} aria-checked={(!is_off).to_string()}
-                onclick={act(app, move |app| switch(app, rule))}>{ language.of(rule.text) }</button>
+                onclick={act(app, move |app| switch(app, rule))}>{ language.of(rule.rule_text()) }</button>
             // It is there while the rule is on, too: the search would give the solution away.
-            if let Some(name) = puzzle_of_bug(run.about().name, rule.bug) {
+            if let Some(name) = puzzle_of_bug(run.about().name, rule.name) {
                 <button type="button" class="link break-puzzle" aria-describedby={switch_id(rule)} data-action="puzzle"
                     onclick={act(app, move |app| visit::go_to(app, &Address::Puzzle(name)))}>{ language.of(PUZZLE) }</button>
             }
-            if let Some(bug) = bug { <p class="faint">{ language.of(bug.what) }</p> }
+            if is_off && !is_told { <p class="faint">{ language.of(rule.what) }</p> }
             { outcome::outcome(app, trial.filter(|trial| trial.rule == rule)) }
         </li>
     }
 }
 
 /// Scrolls to what stands below a rule, but not so far that its switch is hidden.
-fn reveal_outcome(rule: &BugRule) {
+fn reveal_outcome(rule: &Bug) {
     let item = browser::element(&switch_id(rule)).and_then(|switch| switch.parent_element());
     let Some((item, panel)) = item.zip(browser::element("panel-text")) else { return };
     let (inner, outer) = (item.get_bounding_client_rect(), panel.get_bounding_client_rect());
@@ -100,8 +99,8 @@ fn reveal_outcome(rule: &BugRule) {
     panel.set_scroll_top(panel.scroll_top() + hidden as i32);
 }
 
-fn switch_id(rule: &BugRule) -> String {
-    format!("rule-{}", rule.bug)
+fn switch_id(rule: &Bug) -> String {
+    format!("rule-{}", rule.name)
 }
 
 fn act(app: &App, action: impl Fn(&App) + 'static) -> Callback<MouseEvent> {

@@ -15,7 +15,6 @@ use crate::app::state::playing::describe;
 use crate::app::state::shell::ui::Text;
 use crate::locale::{Language, word};
 use code::code;
-use netsplit_analysis::bug_rules;
 use netsplit_protocols::Words;
 use netsplit_run::script::design;
 use protocol_page::ProtocolPage;
@@ -25,7 +24,7 @@ use yew::prelude::*;
 pub(crate) fn text_panel(app: &App) -> Html {
     let state = app.state();
     let (run, language) = (&state.run, state.ui.language);
-    if state.ui.text == Some(Text::Break) && !bug_rules(run.about().name).is_empty() {
+    if state.ui.text == Some(Text::Break) && run.about().has_rules() {
         return html! { <BreakPanel /> };
     }
     let (has_result, is_script) = (run.capabilities().is_maelstrom_test, design(run.session().scenario()).is_some());

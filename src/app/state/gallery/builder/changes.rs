@@ -201,7 +201,7 @@ pub(crate) fn request(form: &OpForm, is_drawn: bool) -> Tree {
 pub(crate) fn add_workload(document: &mut Document) -> Changed {
     let outline = Outline::of(document);
     let mut parts = outline.about.parts.iter().zip(&outline.parts);
-    if let Some((part, _)) = parts.find(|(part, nodes)| part.name == "client" && nodes.is_empty()) {
+    if let Some((part, _)) = parts.find(|(part, nodes)| part.is_client && nodes.is_empty()) {
         set_count(document, part.name, Some(Tree::Int(1)))?;
     }
     let ops = outline.about.ops.iter().filter(|form| !form.cluster).take(2).map(|form| request(form, true));

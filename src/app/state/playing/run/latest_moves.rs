@@ -2,7 +2,6 @@
 
 use super::CurrentRun;
 use netsplit_analysis::picture::diagram::is_client;
-use netsplit_run::by_hand::only_paces;
 use netsplit_sim::trace::{EventRow, FaultRow, What};
 use netsplit_sim::{EventId, InterventionKind, NodeId};
 use std::ops::Range;
@@ -18,7 +17,7 @@ impl CurrentRun {
         let trace = self.session.trace();
         let is_move = move |(id, row): &(EventId, &EventRow)| match row.what {
             What::Boot | What::Durable => false,
-            What::Timer(name) if only_paces(&self.session.scenario().protocol, name) => false,
+            What::Timer(name) if self.session.about().only_paces(name) => false,
             What::Deliver(_) | What::Timer(_) | What::Fault(_) => {
                 trace.is_by_hand(id.0) && trace.switch_at(*id).is_none()
             }

@@ -91,8 +91,8 @@ impl From<Outcome> for Ret {
 
 /// The parts that nodes play.
 pub const PARTS: &[Part] = &[
-    Part { name: "coordinator", prefix: "c", usual: 1, least: 1 },
-    Part { name: "participant", prefix: "p", usual: 3, least: 1 },
+    Part { name: "coordinator", prefix: "c", usual: 1, least: 1, is_client: false },
+    Part { name: "participant", prefix: "p", usual: 3, least: 1, is_client: false },
 ];
 
 /// The forms of [`Op`].
