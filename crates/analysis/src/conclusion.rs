@@ -181,7 +181,7 @@ impl Conclusion {
         if flaws::blind_check(session).is_some() {
             // Ghost variables can carry what one check has read to all others.
             let design = netsplit_run::script::design(session.scenario());
-            open.extend(design.iter().flat_map(|design| &design.program.invariants).map(|invariant| invariant.name));
+            open.extend(design.iter().flat_map(|design| &design.invariants).map(|invariant| invariant.name));
         }
         Summary { open, ..summary_with(session, flaws) }
     }

@@ -43,7 +43,7 @@ pub fn with_requests(scenario: &Scenario) -> Scenario {
     let (Some(exam), Some(first)) = (design(scenario), catalogue::design(&scenario.protocol, scenario.script())) else {
         return scenario.clone();
     };
-    let text = &exam.program.text;
+    let text = &exam.text;
     if !requests(&exam).is_empty() || text.replace("\r\n", "\n").contains(ADDED) {
         return scenario.clone();
     }

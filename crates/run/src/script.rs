@@ -17,7 +17,7 @@ use netsplit_sim::{Bilingual, EventId, Span, told};
 use std::slice;
 use std::sync::Arc;
 
-pub use script::{ABOUT, Design, PRINTED, Setting, SourceLine, line_of_mistake};
+pub use script::{ABOUT, Design, PRINTED, Setting, SourceLine};
 
 /// The script that a scenario runs: its own, or that of an entry of the catalogue. Nothing if it has a mistake.
 pub fn design(scenario: &Scenario) -> Option<Arc<Design>> {
@@ -33,11 +33,7 @@ pub fn editable(scenario: &Scenario) -> Option<Scenario> {
 
 /// The kinds of faults at each level of a scenario's exam. None if it has no exam, or one with a mistake.
 pub fn levels(scenario: &Scenario) -> Vec<&'static [&'static str]> {
-    scenario
-        .exam()
-        .and_then(|exam| script::design(exam).ok())
-        .map(|exam| exam.program.levels.clone())
-        .unwrap_or_default()
+    scenario.exam().and_then(|exam| script::design(exam).ok()).map(|exam| exam.levels.clone()).unwrap_or_default()
 }
 
 /// The time within which a scenario's script promises to answer a request, with the scenario's settings.
@@ -70,14 +66,14 @@ pub fn blind_check(scenario: &Scenario) -> Option<Bilingual> {
 /// The strongest isolation of transactions that a scenario's script promises.
 pub fn isolation(scenario: &Scenario) -> Option<Isolation> {
     let design = design(scenario)?;
-    Isolation::ALL.into_iter().rfind(|isolation| script::promises(&design).contains(&isolation.name()))
+    Isolation::ALL.into_iter().rfind(|isolation| design.promises.contains(&isolation.name()))
 }
 
 /// All consistency models that a scenario's script promises, the strongest first. Those of an exam take their place.
 pub fn promised_models(scenario: &Scenario) -> Vec<Level> {
     for design in exam::design(scenario).into_iter().chain(design(scenario)) {
         let mut models = Level::ALL.to_vec();
-        models.retain(|level| script::promises(&design).contains(&level.name()));
+        models.retain(|level| design.promises.contains(&level.name()));
         if !models.is_empty() {
             return models;
         }

@@ -190,7 +190,7 @@ fn a_system_is_described_on_its_page_and_in_both_languages() {
         let page = std::fs::read_to_string(&path).expect(&path);
         let about = catalogue::about(system.name).expect("it is in the catalogue");
         let design = script::design(&Scenario::new(system.name)).expect("it reads");
-        let is_own = |name| design.program.invariants.iter().any(|own| own.name == name);
+        let is_own = |name| design.invariants.iter().any(|own| own.name == name);
         let invariants = about.invariants.iter().filter(|it| is_own(it.name)).map(|it| (it.name, it.statement));
         let settings = design.settings.iter().map(|it| (it.name, it.meaning));
         for (name, words) in invariants.chain(settings).chain(about.bugs.iter().map(|it| (it.name, it.what))) {

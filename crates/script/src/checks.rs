@@ -2,10 +2,9 @@
 
 use crate::design::{CheckReads, Design};
 use crate::inference::field_reads;
-use crate::intrinsic::Intrinsic;
 use crate::mistake::Mistake;
 use crate::parameter::{ALL_KINDS, Kinds};
-use crate::program::{Expr, Invariant, Term};
+use crate::program::{Expr, Intrinsic, Invariant, Term};
 use crate::read::DURABLE;
 use crate::timed::expressions;
 use crate::value::Value;
@@ -13,8 +12,8 @@ use netsplit_sim::told;
 
 /// All their expressions, with their parts.
 pub(crate) fn check_expressions(design: &Design) -> Vec<&Expr> {
-    let steps = design.program.invariants.iter().flat_map(|invariant| &invariant.handler.body).collect();
-    expressions(steps, design.sometimes.iter().map(|it| &it.condition).collect(), &design.program)
+    let steps = design.invariants.iter().flat_map(|invariant| &invariant.handler.body).collect();
+    expressions(steps, design.sometimes.iter().map(|it| &it.condition).collect(), design)
 }
 
 pub(crate) fn check_reads(design: &Design) -> &CheckReads {
@@ -22,17 +21,15 @@ pub(crate) fn check_reads(design: &Design) -> &CheckReads {
 }
 
 fn watched_messages(design: &Design) -> Vec<&'static str> {
-    let program = &design.program;
-    let timeless = Vec::from_iter(program.timeless());
+    let timeless = Vec::from_iter(design.timeless());
     let is_timeless = |invariant: &&Invariant| timeless.contains(&invariant.name);
-    let steps = program.invariants.iter().filter(is_timeless).flat_map(|it| &it.handler.body).collect();
+    let steps = design.invariants.iter().filter(is_timeless).flat_map(|it| &it.handler.body).collect();
     let mut names = Vec::new();
-    for expr in expressions(steps, Vec::new(), program) {
-        if let Term::Call(number, given) = &expr.term
-            && Intrinsic::of(*number) == Some(Intrinsic::Sent)
+    for expr in expressions(steps, Vec::new(), design) {
+        if let Term::Intrinsic(Intrinsic::Sent, given) = &expr.term
             && let [Expr { term: Term::Value(Value::Number(message)), .. }] = &**given
         {
-            names.push(program.messages[*message as usize].name);
+            names.push(design.messages[*message as usize].name);
         }
     }
     names
@@ -57,7 +54,7 @@ pub fn reads_durable(design: &Design) -> bool {
 pub fn durable_memory(checks: &Design, script: &Design) -> Vec<Mistake> {
     let mut found = Vec::new();
     for (span, kinds) in &check_reads(checks).durable {
-        let name = &checks.program.text[span.start as usize..span.end as usize];
+        let name = &checks.text[span.start as usize..span.end as usize];
         if script.kinds_among(*kinds).any(|kind| kind.memory.contains(&name)) {
             let what = told!(
                 "`{name}` is a `memory` variable, so nothing of it is durable",

@@ -1,10 +1,10 @@
-//! A script with all that it declares around its [`Program`]: kinds of nodes, settings, bugs, promises about time, and
-//! the conditions whose outcomes a run records.
+//! A script that has been read: its code, kinds of nodes, settings, bugs and promises, and the conditions whose outcomes a
+//! run records.
 
 use crate::exam::ExamRequest;
 use crate::parameter::{Kinds, NodeParameter, ParameterValues};
 use crate::picture::Target;
-use crate::program::{Expr, Handler, Message, Program, Shown};
+use crate::program::{Expr, Handler, Invariant, Line, Message, Shown, Variables};
 use crate::value::Value;
 use netsplit_sim::{Span, Trace};
 use netsplit_text::SharedSort;
@@ -20,11 +20,39 @@ pub(crate) const CAUSAL_CONVERGENCE: &str = "causal-convergence";
 /// The deadline of answers and of `eventually`, unless the script names another.
 pub(crate) const PATIENCE: Span = Span::secs(1);
 
-/// A script that has been read.
+/// A script that has been read. Its variables, handlers and invariants are those of all kinds of nodes together.
 #[derive(Debug, Default)]
 pub struct Design {
-    /// The variables, handlers and invariants of all kinds of nodes together.
-    pub program: Arc<Program>,
+    /// What a crash leaves: the variables on the disk.
+    pub disk: Variables,
+    /// The variables in memory, set anew at every start.
+    pub memory: Variables,
+    /// The variables in which invariants remember what they saw.
+    pub ghosts: Variables,
+    /// What happens when a node starts.
+    pub start: Option<Handler>,
+    /// What it does about each message.
+    pub messages: Vec<Message>,
+    /// What it does when a timer runs out.
+    pub timers: Vec<(&'static str, Handler)>,
+    /// What it does when a client asks.
+    pub requests: Vec<Message>,
+    /// The functions, in the order of their numbers.
+    pub functions: Vec<Handler>,
+    /// Whether one of them needs to know the time, or what clients do.
+    pub functions_need_time: bool,
+    /// What must hold after every event.
+    pub invariants: Vec<Invariant>,
+    /// The variables that the picture shows.
+    pub shown: Vec<Shown>,
+    /// The lines with something to run, in order.
+    pub lines: Vec<Line>,
+    /// The roles that the variable `role` can have.
+    pub roles: Vec<&'static str>,
+    /// The levels of an exam: the kinds of faults that may happen in each.
+    pub levels: Vec<&'static [&'static str]>,
+    /// The script itself.
+    pub text: String,
     /// What a scenario can set.
     pub settings: Vec<Setting>,
     /// Once everything works, a request is answered within this time. `None` after `promise no answers`.
@@ -41,8 +69,8 @@ pub struct Design {
     pub(crate) with_majority: Vec<&'static str>,
     /// What a search must reach.
     pub(crate) sometimes: Vec<Sometimes>,
-    /// The consistency models and isolation levels that it promises. [`Program::promise`] has room for only one.
-    pub(crate) promises: Vec<&'static str>,
+    /// The consistency models and isolation levels that it promises, by their names.
+    pub promises: Vec<&'static str>,
     /// The variable that holds a node's position on a ring, and the number of positions.
     pub(crate) ring: Option<(&'static str, i64)>,
     /// Its own picture, with the steps that draw it.
@@ -61,7 +89,7 @@ pub struct Design {
     pub(crate) compared_roles: Vec<&'static str>,
     /// Sorted by their places in the text.
     pub(crate) conditions: Vec<Condition>,
-    /// For each of the program's lines, whether a node can run a step on it.
+    /// For each of its lines, whether a node can run a step on it.
     pub(crate) runnable: Vec<bool>,
     /// The lines on which a node prints.
     pub(crate) printing: Vec<u16>,
@@ -99,13 +127,13 @@ pub struct Setting {
     pub(crate) span: Range<u32>,
 }
 
-/// A kind of node. Its lists hold the numbers of its handlers in the program.
+/// A kind of node. Its lists hold the numbers of its handlers in the design.
 #[derive(Debug, Default)]
 pub(crate) struct NodeKind {
     pub name: &'static str,
     pub prefix: &'static str,
     pub usual: u16,
-    /// The names of the program's variables, with an empty name for each variable of another kind.
+    /// The names of the design's variables, with an empty name for each variable of another kind.
     pub disk: &'static [&'static str],
     pub memory: &'static [&'static str],
     /// Runs after the `on start` of all nodes.
@@ -160,24 +188,38 @@ pub struct SourceLine {
 }
 
 impl Design {
-    /// The design of a program that comes without its declarations: all nodes are alike.
-    pub(crate) fn plain(program: Arc<Program>) -> Design {
+    /// The only kind of a script that declares none: all nodes are alike.
+    pub(crate) fn only_kind(&self) -> NodeKind {
         let all = |count: usize| (0..count as u16).collect();
-        let kind = NodeKind {
+        NodeKind {
             name: NODE,
             prefix: "n",
             usual: 5,
-            disk: program.disk.names,
-            memory: program.memory.names,
+            disk: self.disk.names,
+            memory: self.memory.names,
             start: None,
-            messages: all(program.messages.len()),
-            timers: all(program.timers.len()),
-            requests: all(program.requests.len()),
-            shown: program.shown.clone(),
-        };
-        let measured = crate::measured::names(&program, &[]);
-        let promises = program.promise.iter().map(|(name, _)| *name).collect();
-        Design { program, measured, promises, kinds: vec![kind], answers_within: Some(PATIENCE), ..Design::default() }
+            messages: all(self.messages.len()),
+            timers: all(self.timers.len()),
+            requests: all(self.requests.len()),
+            shown: self.shown.clone(),
+        }
+    }
+
+    /// Whether it has a `picture logs`.
+    pub fn draws_logs(&self) -> bool {
+        matches!(self.picture, Some((Target::Logs, _)))
+    }
+    /// Whether it has a `moments` block.
+    pub fn has_moments(&self) -> bool {
+        self.moments.is_some()
+    }
+    /// Whether it has an `eventually` that says `with majority`.
+    pub fn checks_progress_with_majority(&self) -> bool {
+        !self.with_majority.is_empty()
+    }
+    /// Whether it declares the invariant of this name with `eventually`.
+    pub fn is_progress_check(&self, invariant: &str) -> bool {
+        self.eventually.iter().any(|(name, _)| *name == invariant)
     }
 
     /// Whether answers are still promised when so many different nodes have crashed. A protocol that recovers from its
@@ -195,7 +237,7 @@ impl Design {
     }
     /// Whether the nodes of a kind have a handler for a request.
     pub fn handles(&self, kind: usize, request: &str) -> bool {
-        self.kinds.get(kind).is_some_and(|kind| handler(&kind.requests, request, &self.program.requests).is_some())
+        self.kinds.get(kind).is_some_and(|kind| handler(&kind.requests, request, &self.requests).is_some())
     }
     pub(crate) fn node_parameter(&self, request: &str, name: &str) -> Option<&NodeParameter> {
         self.node_parameters.iter().find(|it| it.request == request && it.name == name)
@@ -207,7 +249,7 @@ impl Design {
     /// The lines that ask whether a bug is switched on.
     pub fn bug_lines(&self, name: &str) -> Vec<SourceLine> {
         let rows = self.bugs.iter().filter(|bug| bug.name == name).flat_map(|bug| &bug.rows);
-        let text = |row: u32| self.program.text.lines().nth(row as usize).unwrap_or("").trim().to_owned();
+        let text = |row: u32| self.text.lines().nth(row as usize).unwrap_or("").trim().to_owned();
         rows.map(|row| SourceLine { row: row + 1, text: text(*row), outcome: None }).collect()
     }
 
@@ -215,11 +257,11 @@ impl Design {
     /// false.
     pub fn line(&self, step: u16) -> Option<SourceLine> {
         let Some(nth) = step.checked_sub(Trace::BRANCH) else {
-            let line = self.program.lines.get(usize::from(step))?;
+            let line = self.lines.get(usize::from(step))?;
             return Some(SourceLine { row: line.row + 1, text: line.text.clone(), outcome: None });
         };
         let Range { start, end } = self.conditions.get(usize::from(nth / 2))?.span;
-        let text = &self.program.text;
+        let text = &self.text;
         let row = text[..start as usize].matches('\n').count() as u32 + 1;
         Some(SourceLine { row, text: balanced(&text[start as usize..end as usize]), outcome: Some(nth % 2 == 0) })
     }

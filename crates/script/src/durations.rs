@@ -12,13 +12,12 @@ const DEEPEST: u32 = 16;
 /// The durations in the nodes' handlers and variables, once for each place that has them. `clock() + 2 * ttl + 300ms` has
 /// `ttl`, `2 * ttl`, `300ms`, and their sum. Those of invariants are left out.
 pub fn durations(design: &Design) -> Vec<Span> {
-    let program = &design.program;
-    let starts = program.start.iter().chain(design.kinds.iter().filter_map(|kind| kind.start.as_ref()));
-    let receivers = program.messages.iter().chain(&program.requests).map(|message| &message.handler);
-    let timers = program.timers.iter().map(|(_, handler)| handler);
+    let starts = design.start.iter().chain(design.kinds.iter().filter_map(|kind| kind.start.as_ref()));
+    let receivers = design.messages.iter().chain(&design.requests).map(|message| &message.handler);
+    let timers = design.timers.iter().map(|(_, handler)| handler);
     let steps = starts.chain(receivers).chain(timers).flat_map(|handler| &handler.body).collect();
-    let first_values = program.disk.first.iter().chain(&program.memory.first).collect();
-    let all = expressions(steps, first_values, program).into_iter().filter_map(|expr| offset(expr, design, 0));
+    let first_values = design.disk.first.iter().chain(&design.memory.first).collect();
+    let all = expressions(steps, first_values, design).into_iter().filter_map(|expr| offset(expr, design, 0));
     all.map(i64::unsigned_abs).filter(|millis| (1..=u32::MAX.into()).contains(millis)).map(Span::millis).collect()
 }
 
@@ -48,7 +47,7 @@ fn number(expr: &Expr) -> Option<i64> {
 
 /// A time is a plain number once it is read, so only the text can tell: it has a unit, or names a setting that has one.
 fn is_time(expr: &Expr, design: &Design) -> bool {
-    let text = design.program.text.get(expr.span.start as usize..expr.span.end as usize).unwrap_or_default();
+    let text = design.text.get(expr.span.start as usize..expr.span.end as usize).unwrap_or_default();
     let has_unit = text.starts_with(|sign: char| sign.is_ascii_digit()) && text.ends_with('s');
     has_unit || design.settings.iter().any(|setting| setting.is_time && setting.name == text.replace('_', "-"))
 }

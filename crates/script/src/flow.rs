@@ -4,8 +4,7 @@
 //! A path has each line and each outcome once. So all passes of a loop and all calls of a function count as one.
 
 use crate::Design;
-use crate::intrinsic::Intrinsic;
-use crate::program::{Block, Deed, Expr, Handler, Operator, Step, Term, Variable};
+use crate::program::{Block, Deed, Expr, Handler, Intrinsic, Operator, Step, Term, Variable};
 use crate::value::Value;
 use netsplit_sim::Trace;
 use std::collections::{BTreeMap, BTreeSet};
@@ -46,7 +45,7 @@ type Outcome = (Range<u32>, bool);
 pub struct Effect {
     /// The output.
     pub output: Output<'static>,
-    /// The statement that has it, as an index of the program's lines.
+    /// The statement that has it, as an index of the design's lines.
     pub line: u16,
     /// What it was computed from.
     pub data: Sources,
@@ -67,12 +66,11 @@ pub struct Flow {
 
 /// The flow of the event that took a path, as [`Trace::path_of`] gives it, in a run with these `bugs`.
 pub fn flow(design: &Design, bugs: &[String], path: &[u16]) -> Flow {
-    let program = &design.program;
     let mut walk =
         Walk { design, bugs, path, flow: Flow::default(), written: BTreeMap::new(), calls: 0, guard: None, last: None };
-    let starts = program.start.iter().chain(design.kinds.iter().filter_map(|kind| kind.start.as_ref()));
-    let plain = starts.chain(program.timers.iter().map(|(_, handler)| handler)).map(|handler| (handler, &[][..]));
-    let with_fields = program.messages.iter().chain(&program.requests).map(|it| (&it.handler, it.fields));
+    let starts = design.start.iter().chain(design.kinds.iter().filter_map(|kind| kind.start.as_ref()));
+    let plain = starts.chain(design.timers.iter().map(|(_, handler)| handler)).map(|handler| (handler, &[][..]));
+    let with_fields = design.messages.iter().chain(&design.requests).map(|it| (&it.handler, it.fields));
     for (handler, fields) in plain.chain(with_fields) {
         walk.call(handler, fields.iter().map(|field| Sources::from([Source::Field(field)])).collect(), 0);
     }
@@ -160,7 +158,7 @@ impl Walk<'_> {
             }
             Deed::Break | Deed::Continue => return false,
             Deed::Send(message, given, to) => {
-                let message = &self.design.program.messages[usize::from(*message)];
+                let message = &self.design.messages[usize::from(*message)];
                 for (field, value) in message.fields.iter().zip(given) {
                     let data = self.sources([value], frame);
                     self.note(Output::Field(message.name, field), *line, data);
@@ -173,9 +171,7 @@ impl Walk<'_> {
                 self.note(Output::Answer, *line, data);
             }
             Deed::Refuse(..) => self.note(Output::Answer, *line, Sources::new()),
-            Deed::Call(Expr { term: Term::Call(number, _), .. })
-                if Intrinsic::of(*number) == Some(Intrinsic::Abandon) =>
-            {
+            Deed::Call(Expr { term: Term::Intrinsic(Intrinsic::Abandon, _), .. }) => {
                 self.note(Output::Answer, *line, Sources::new());
             }
             Deed::Call(value) | Deed::Start(_, value, _) => drop(self.sources([value], frame)),
@@ -247,7 +243,7 @@ impl Walk<'_> {
         let value = |it: &Expr| if let Term::Value(value) = &it.term { Some(value.clone()) } else { None };
         match &condition.term {
             Term::Value(Value::Bool(outcome)) => Some(*outcome),
-            Term::Call(number, given) if Intrinsic::of(*number) == Some(Intrinsic::Bug) => {
+            Term::Intrinsic(Intrinsic::Bug, given) => {
                 let Value::Number(nth) = value(given.first()?)? else { return None };
                 self.design.bugs.get(nth as usize).map(|bug| self.bugs.iter().any(|on| on == bug.name))
             }
@@ -275,15 +271,15 @@ impl Walk<'_> {
                 Term::Variable(Variable::Local(at)) => found.extend(&frame.locals[usize::from(*at)]),
                 Term::Variable(other) => found.extend(self.name(*other).map(|it| self.read(it)).unwrap_or_default()),
                 Term::Not(_) | Term::And(_) | Term::Or(_) => found.extend(self.test(value, frame).0),
-                Term::Call(number, given) if Intrinsic::of(*number).is_none() => {
+                Term::Call(number, given) => {
                     let given = given.iter().map(|it| self.sources([it], frame)).collect();
                     self.calls += 1;
                     if self.calls <= MOST_CALLS && frame.depth < DEEPEST {
-                        let function = &self.design.program.functions[usize::from(*number)];
+                        let function = &self.design.functions[usize::from(*number)];
                         found.extend(self.call(function, given, frame.depth + 1));
                     }
                 }
-                Term::List(parts) | Term::Call(_, parts) | Term::Built(_, parts) => open.extend(parts),
+                Term::List(parts) | Term::Intrinsic(_, parts) | Term::Built(_, parts) => open.extend(parts),
                 Term::Map(pairs) => open.extend(pairs.iter().flat_map(|(key, value)| value.iter().chain([key]))),
                 Term::Minus(inner) => open.push(inner),
                 Term::Both(_, pair) | Term::At(pair) => open.extend([&pair.0, &pair.1]),
@@ -299,8 +295,8 @@ impl Walk<'_> {
 
     fn name(&self, variable: Variable) -> Option<&'static str> {
         match variable {
-            Variable::Disk(at) => self.design.program.disk.names.get(usize::from(at)).copied(),
-            Variable::Memory(at) => self.design.program.memory.names.get(usize::from(at)).copied(),
+            Variable::Disk(at) => self.design.disk.names.get(usize::from(at)).copied(),
+            Variable::Memory(at) => self.design.memory.names.get(usize::from(at)).copied(),
             Variable::Ghost(_) | Variable::Local(_) => None,
         }
     }

@@ -9,10 +9,6 @@
 //! `read/` resolves every name to a place. `machine.rs` runs the result, and pays for each step and each copied value,
 //! so every event ends soon. A mistake stops its node and violates `no-mistakes`. A node reports the outcome of each
 //! condition as a branch in the trace. `script/limits.rs` bounds a whole run.
-//!
-//! The types of `program.rs` are released and cannot grow. So a `Design` holds what a script declares around its
-//! `Program`, and `intrinsic.rs` compiles further operations to calls. Their words are keywords only where no name
-//! could stand.
 
 // No float decides anything in a run: rounding differs between machines and optimisers.
 #![cfg_attr(not(test), deny(clippy::float_arithmetic))]
@@ -27,7 +23,6 @@ mod flow;
 mod idle;
 mod inference;
 mod intern;
-mod intrinsic;
 pub mod machine;
 mod measured;
 mod mistake;
@@ -53,10 +48,9 @@ pub use idle::{IdleKind, IdleWarning, InvariantOutcomes, Usage, idle_warnings};
 pub use intern::{lasting, lasting_list};
 pub use mistake::{Mistake, Wrong};
 pub use node::ABANDONED;
-pub use node::{Answer, Disk, Letter, Line, PRINTED, Request, Script, ScriptNode, Settings, Timer};
+pub use node::{Answer, Disk, Letter, Line, PRINTED, Request, Script, ScriptNode, Timer};
 pub use parameter::{ParameterValues, node_parameter, node_parameters, parameter_values};
 pub use picture::moments::Moment;
-pub use program::Program;
 pub use read::{CONTEXTUAL, Declared, LONGEST, Signature, design, highlight, read, vocabulary, warnings};
 pub use value::Value;
 pub use value_use::{Use, ValueUse, value_uses};

@@ -10,8 +10,9 @@ pub use evidence::ReadItem;
 pub use host::{Act, Host};
 
 use crate::cost::Cost;
+use crate::design::Design;
 use crate::mistake::Mistake;
-use crate::program::{Block, Deed, Expr, Handler, Place, Program, Step, Variable};
+use crate::program::{Block, Deed, Expr, Handler, Place, Step, Variable};
 use crate::value::{Change, Copies, Value};
 use evidence::AtFailure;
 use netsplit_sim::told;
@@ -37,7 +38,7 @@ pub struct State<'a> {
 
 /// One event's worth of running.
 pub struct Machine<'a> {
-    program: &'a Program,
+    design: &'a Design,
     state: State<'a>,
     host: &'a mut dyn Host,
     /// The names of the nodes, if they are not n1, n2...
@@ -68,10 +69,10 @@ enum End {
 
 impl<'a> Machine<'a> {
     /// Ready to run.
-    pub fn new(program: &'a Program, state: State<'a>, host: &'a mut dyn Host) -> Machine<'a> {
+    pub fn new(design: &'a Design, state: State<'a>, host: &'a mut dyn Host) -> Machine<'a> {
         let (copies, cost) = (Copies::default(), Cost::default());
         Machine {
-            program,
+            design,
             state,
             host,
             names: &[],

@@ -1,21 +1,21 @@
 //! Finds the shown variables that are measures. Scripts declare no types, so the values that they assign decide.
 
-use crate::program::{Built, Deed, Expr, Handler, Operator, Program, Step, Term, Variable};
+use crate::program::{Built, Deed, Expr, Handler, Operator, Step, Term, Variable};
 use crate::value::Value;
 
 /// The names of the shown variables, but for those that visibly hold a text. In doubt a measure is kept, because a stored
 /// scenario may name it. `starts` are the `on start` of the kinds of nodes.
-pub(crate) fn names(program: &Program, starts: &[&Handler]) -> Vec<&'static str> {
-    let mut handlers: Vec<_> = program.start.iter().chain(&program.functions).collect();
+pub(crate) fn names(design: &Design, starts: &[&Handler]) -> Vec<&'static str> {
+    let mut handlers: Vec<_> = design.start.iter().chain(&design.functions).collect();
     handlers.extend(starts);
-    handlers.extend(program.messages.iter().chain(&program.requests).map(|message| &message.handler));
-    handlers.extend(program.timers.iter().map(|(_, handler)| handler));
+    handlers.extend(design.messages.iter().chain(&design.requests).map(|message| &message.handler));
+    handlers.extend(design.timers.iter().map(|(_, handler)| handler));
     let mut names = Vec::new();
-    for shown in &program.shown {
+    for shown in &design.shown {
         if shown.name == "role" || names.contains(&shown.name) {
             continue;
         }
-        let holds_text = match first_value(program, shown.variable) {
+        let holds_text = match first_value(design, shown.variable) {
             Some(first) if !matches!(first.term, Term::Value(Value::None)) => is_text(first),
             _ => handlers.iter().any(|handler| assigns_text(&handler.body, shown.variable)),
         };
@@ -26,10 +26,10 @@ pub(crate) fn names(program: &Program, starts: &[&Handler]) -> Vec<&'static str>
     names
 }
 
-fn first_value(program: &Program, variable: Variable) -> Option<&Expr> {
+fn first_value(design: &Design, variable: Variable) -> Option<&Expr> {
     match variable {
-        Variable::Disk(place) => program.disk.first.get(usize::from(place)),
-        Variable::Memory(place) => program.memory.first.get(usize::from(place)),
+        Variable::Disk(place) => design.disk.first.get(usize::from(place)),
+        Variable::Memory(place) => design.memory.first.get(usize::from(place)),
         Variable::Ghost(_) | Variable::Local(_) => None,
     }
 }

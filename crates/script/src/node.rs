@@ -8,14 +8,14 @@ mod peers;
 mod protocol;
 mod timers;
 
-pub(crate) use deployment::{Deployed, Deployment};
+pub use deployment::Deployment;
 pub use protocol::{ABANDONED, Answer, Letter, Line, Request, Script, Timer};
 
 use crate::cost::Cost;
-use crate::design::{NodeKind, handler};
+use crate::design::{Design, NodeKind, handler};
 use crate::machine::{Machine, State};
 use crate::mistake::{Mistake, Wrong};
-use crate::program::{Expr, Handler, Program, Variable};
+use crate::program::{Expr, Handler, Variable};
 use crate::value::sealed::seal;
 use crate::value::{HEAVIEST, Size, Value};
 use host::Here;
@@ -32,17 +32,6 @@ use timers::Timers;
 
 /// The key in a node's volatile state under which stands what its latest handler printed. No variable has this name.
 pub const PRINTED: &str = "print output";
-
-/// What every node knows from the start.
-#[derive(Debug)]
-pub struct Settings {
-    /// The script.
-    pub program: Arc<Program>,
-    /// Another one with invariants that it is held to.
-    pub exam: Option<Arc<Program>>,
-    /// How many nodes there are.
-    pub nodes: u16,
-}
 
 /// The variables on a node's disk.
 #[derive(Clone, Hash, Debug, Default)]
@@ -84,11 +73,40 @@ impl Hash for Printed {
 }
 
 impl Process<Script> for ScriptNode {
-    type Config = Settings;
+    type Config = Deployment;
     type Disk = Disk;
 
-    fn boot(settings: &Arc<Settings>, disk: Disk, cx: &mut Cx<Script>) -> ScriptNode {
-        ScriptNode::start(&Arc::new(Deployment::of(settings)), disk, cx)
+    fn boot(deployment: &Arc<Deployment>, mut disk: Disk, cx: &mut Cx<Script>) -> ScriptNode {
+        let (design, kind) = (&deployment.design, deployment.kind_of(cx.me));
+        if disk.values.is_empty() {
+            disk = Disk::given(kind.disk, vec![None; kind.disk.len()]);
+        }
+        let unset = std::mem::take(&mut *disk.unset);
+        let mut node = ScriptNode {
+            deployment: Fixed::new(deployment),
+            me: cx.me,
+            peers: Peers(cx.neighbours.into()),
+            first_disk: Fixed::new(&Arc::default()),
+            cost: Cost::default(),
+            disk,
+            memory: vec![Value::None; kind.memory.len()],
+            mistake: None,
+            failure: Fixed::new(&Arc::new(None)),
+            timers: Timers::default(),
+            printed: Printed::default(),
+            seal: Fixed::new(&Arc::new(None)),
+        };
+        let mut first = Vec::new();
+        node.run(cx, None, |machine| {
+            let new = own(kind.disk, &design.disk.first).filter(|(place, _)| unset.contains(place));
+            machine.begin_some(Variable::Disk, new)?;
+            first = machine.disk().to_vec();
+            machine.begin_some(Variable::Memory, own(kind.memory, &design.memory.first))?;
+            design.start.iter().chain(&kind.start).try_for_each(|start| machine.run(start, []).map(drop))
+        });
+        node.first_disk =
+            Fixed::new(&Arc::new(Disk { names: node.disk.names, values: first, unset: Added::default() }));
+        node
     }
 
     fn disk(&self) -> &Disk {
@@ -96,8 +114,8 @@ impl Process<Script> for ScriptNode {
     }
 
     fn on_msg(&mut self, from: NodeId, letter: Letter, cx: &mut Cx<Script>) {
-        let program = self.program().clone();
-        if let Some(message) = handler(&self.kind().messages, letter.name, &program.messages) {
+        let design = self.design().clone();
+        if let Some(message) = handler(&self.kind().messages, letter.name, &design.messages) {
             let carried = parts(&letter.values);
             let given = letter.values.into_vec().into_iter().chain([Value::Node(from)]);
             self.handle(&message.handler, given.take(usize::from(message.handler.places)), None, cx);
@@ -106,8 +124,8 @@ impl Process<Script> for ScriptNode {
     }
 
     fn on_timer(&mut self, timer: Timer, cx: &mut Cx<Script>) {
-        let (program, name) = (self.program().clone(), Script::timer_name(timer));
-        let found = self.kind().timers.iter().map(|at| &program.timers[usize::from(*at)]).find(|(it, _)| *it == name);
+        let (design, name) = (self.design().clone(), Script::timer_name(timer));
+        let found = self.kind().timers.iter().map(|at| &design.timers[usize::from(*at)]).find(|(it, _)| *it == name);
         let arguments = if name == timer.0 { Some(Vec::new()) } else { self.timers.expire(timer) };
         if let Some(((_, handler), arguments)) = found.zip(arguments) {
             self.handle(handler, arguments, None, cx);
@@ -115,9 +133,9 @@ impl Process<Script> for ScriptNode {
     }
 
     fn on_op(&mut self, id: OpId, request: Request, cx: &mut Cx<Script>) {
-        let program = self.program().clone();
+        let design = self.design().clone();
         let declared = self.deployment.exam_requests().iter().find(|it| it.name == request.name).map(|it| it.fields);
-        let asked = handler(&self.kind().requests, request.name, &program.requests).and_then(|known| {
+        let asked = handler(&self.kind().requests, request.name, &design.requests).and_then(|known| {
             // A solution may rename the parameters of the exam's requests: then their positions count.
             let names = [Some(known.fields), declared.filter(|fields| fields.len() == known.fields.len())];
             Some((known, names.into_iter().flatten().find(|fields| request.carries(fields))?))
@@ -147,8 +165,8 @@ impl Process<Script> for ScriptNode {
         Some(card::node(self))
     }
 
-    fn disk_card(settings: &Settings, disk: &Disk) -> Option<Card> {
-        Some(card::disk(&Deployment::of(settings), disk))
+    fn disk_card(deployment: &Deployment, disk: &Disk) -> Option<Card> {
+        Some(card::disk(deployment, disk))
     }
 
     fn face(&self) -> Face {
@@ -189,39 +207,6 @@ impl Request {
 }
 
 impl ScriptNode {
-    fn start(deployment: &Arc<Deployment>, mut disk: Disk, cx: &mut Cx<Script>) -> ScriptNode {
-        let (program, kind) = (&deployment.design.program, deployment.kind_of(cx.me));
-        if disk.values.is_empty() {
-            disk = Disk::given(kind.disk, vec![None; kind.disk.len()]);
-        }
-        let unset = std::mem::take(&mut *disk.unset);
-        let mut node = ScriptNode {
-            deployment: Fixed::new(deployment),
-            me: cx.me,
-            peers: Peers(cx.neighbours.into()),
-            first_disk: Fixed::new(&Arc::default()),
-            cost: Cost::default(),
-            disk,
-            memory: vec![Value::None; kind.memory.len()],
-            mistake: None,
-            failure: Fixed::new(&Arc::new(None)),
-            timers: Timers::default(),
-            printed: Printed::default(),
-            seal: Fixed::new(&Arc::new(None)),
-        };
-        let mut first = Vec::new();
-        node.run(cx, None, |machine| {
-            let new = own(kind.disk, &program.disk.first).filter(|(place, _)| unset.contains(place));
-            machine.begin_some(Variable::Disk, new)?;
-            first = machine.disk().to_vec();
-            machine.begin_some(Variable::Memory, own(kind.memory, &program.memory.first))?;
-            program.start.iter().chain(&kind.start).try_for_each(|start| machine.run(start, []).map(drop))
-        });
-        node.first_disk =
-            Fixed::new(&Arc::new(Disk { names: node.disk.names, values: first, unset: Added::default() }));
-        node
-    }
-
     fn handle(
         &mut self,
         handler: &Handler,
@@ -245,7 +230,7 @@ impl ScriptNode {
         let deployment = self.deployment.clone();
         let mut here = Here::new(cx, &deployment, &mut self.timers, request);
         let state = State { disk: &mut self.disk.values, memory: &mut self.memory, ghosts: &mut [] };
-        let mut machine = Machine::new(&deployment.design.program, state, &mut here).naming(&deployment.names);
+        let mut machine = Machine::new(&deployment.design, state, &mut here).naming(&deployment.names);
         let done = run(&mut machine);
         self.cost = machine.cost();
         self.cost += here.cost();
@@ -262,7 +247,7 @@ impl ScriptNode {
             return Ok(());
         }
         let what = told!("the node keeps too much: {most} parts at most", "节点保存的数据过多：最多 {most} 个部分");
-        let Program { disk, memory, .. } = &**self.program();
+        let Design { disk, memory, .. } = &**self.design();
         let variables = self.disk.values.iter().chain(&self.memory).zip(disk.first.iter().chain(&memory.first));
         let largest = variables.max_by_key(|(value, _)| value.weight());
         Err(Box::new(Mistake { span: largest.map_or(0..0, |(_, declared)| declared.span.clone()), what }))
@@ -317,7 +302,7 @@ impl ScriptNode {
     /// # Errors
     /// There is none of that name.
     pub fn look(&self, name: &str) -> Result<Value, Wrong> {
-        let Program { disk, memory, .. } = &**self.program();
+        let Design { disk, memory, .. } = &**self.design();
         let of_another_kind = || (disk.names.contains(&name) || memory.names.contains(&name)).then_some(Value::None);
         self.value(name).cloned().or_else(of_another_kind).ok_or_else(|| {
             let known = [disk.names, memory.names].concat();
@@ -331,12 +316,12 @@ impl ScriptNode {
         })
     }
     /// The script that it runs.
-    pub fn program(&self) -> &Arc<Program> {
-        &self.deployment.design.program
+    pub fn design(&self) -> &Arc<Design> {
+        &self.deployment.design
     }
     /// The script whose invariants it is held to, besides its own.
-    pub fn exam(&self) -> Option<&Arc<Program>> {
-        self.deployment.exam.as_ref().map(|exam| &exam.program)
+    pub fn exam(&self) -> Option<&Arc<Design>> {
+        self.deployment.exam.as_ref()
     }
     /// What went wrong with the script here, if anything did.
     pub fn mistake(&self) -> Option<&Mistake> {

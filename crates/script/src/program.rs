@@ -1,45 +1,8 @@
-//! A parsed script, with every name resolved to an index.
+//! The code of a parsed script: handlers, steps and expressions, with every name resolved to an index.
 
 use crate::value::Value;
 use netsplit_sim::Bilingual;
 use std::ops::Range;
-
-/// A protocol, ready to run.
-#[derive(Debug, Default)]
-pub struct Program {
-    /// What a crash leaves: the variables on the disk.
-    pub disk: Variables,
-    /// The variables in memory, set anew at every start.
-    pub memory: Variables,
-    /// The variables in which invariants remember what they saw.
-    pub ghosts: Variables,
-    /// What happens when a node starts.
-    pub start: Option<Handler>,
-    /// What it does about each message.
-    pub messages: Vec<Message>,
-    /// What it does when a timer runs out.
-    pub timers: Vec<(&'static str, Handler)>,
-    /// What it does when a client asks.
-    pub requests: Vec<Message>,
-    /// The functions, in the order of their numbers.
-    pub functions: Vec<Handler>,
-    /// Whether one of them needs to know the time, or what clients do.
-    pub functions_need_time: bool,
-    /// What must hold after every event.
-    pub invariants: Vec<Invariant>,
-    /// The variables that the picture shows.
-    pub shown: Vec<Shown>,
-    /// The lines with something to run, in order.
-    pub lines: Vec<Line>,
-    /// The roles that the variable `role` can have.
-    pub roles: Vec<&'static str>,
-    /// The consistency model that clients may count on, if it promises one.
-    pub promise: Option<(&'static str, Range<u32>)>,
-    /// The levels of an exam: the kinds of faults that may happen in each.
-    pub levels: Vec<&'static [&'static str]>,
-    /// The script itself.
-    pub text: String,
-}
 
 /// Variables of one kind, with what they are at first.
 #[derive(Debug, Default)]
@@ -94,14 +57,6 @@ pub struct Needs {
     pub past: bool,
     /// Functions of the script.
     pub functions: bool,
-}
-
-impl Program {
-    /// The invariants that can be judged by the states that nodes are and were in, whenever that is.
-    pub fn timeless(&self) -> impl Iterator<Item = &'static str> {
-        let timed = crate::timed::invariants(self);
-        self.invariants.iter().zip(timed).filter(|(_, is_timed)| !is_timed).map(|(it, _)| it.name)
-    }
 }
 
 /// A variable that the picture shows.
@@ -245,6 +200,8 @@ pub enum Term {
     Call(u16, Box<[Expr]>),
     /// A call of one that is always there.
     Built(Built, Box<[Expr]>),
+    /// An operation of the language.
+    Intrinsic(Intrinsic, Box<[Expr]>),
 }
 
 /// What the surroundings know.
@@ -343,4 +300,63 @@ impl Built {
         ("random", Built::Random, 1..=1),
         ("clock", Built::Clock, 0..=1),
     ];
+}
+
+/// An operation of the language that computes its own arguments, or asks the node for something. Each variant names its
+/// arguments. Every argument costs a step, even the number of a declaration.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Intrinsic {
+    /// Whether a bug is on: its number.
+    Bug,
+    /// The nodes of a kind: its number.
+    Members,
+    /// The first node of a kind: its number.
+    First,
+    /// The values to print.
+    Print,
+    /// A condition, and perhaps what to say if it is false.
+    Assert,
+    /// A value.
+    Hash,
+    /// A list, and the key or place to sort its items by.
+    SortByField,
+    /// A list, and the number of the function to sort its items by.
+    SortByFunction,
+    /// The timer's number, the list of its arguments, and one or two times.
+    StartTimer,
+    /// The timer's number, and the list of its arguments.
+    StopTimer,
+    /// A value, and another that is computed only if the first is `none`.
+    Default,
+    /// No arguments.
+    Steady,
+    /// The number of a mark of the picture, and its values.
+    Draw,
+    /// The place of the name that stands for each item, a condition, and a collection or the two ends of a range.
+    All,
+    /// As for `All`.
+    Any,
+    /// As for `All`.
+    Count,
+    /// A request.
+    Abandon,
+    /// The number of a message.
+    Sent,
+}
+
+impl Intrinsic {
+    /// The operation with its arguments.
+    pub(crate) fn call(self, given: impl IntoIterator<Item = Expr>) -> Term {
+        Term::Intrinsic(self, given.into_iter().collect())
+    }
+
+    /// Whether it is `all`, `any` or `count`.
+    pub(crate) fn is_quantifier(self) -> bool {
+        matches!(self, Intrinsic::All | Intrinsic::Any | Intrinsic::Count)
+    }
+}
+
+/// The number of a declaration, as an argument.
+pub(crate) fn numbered(number: usize, span: Range<u32>) -> Expr {
+    Expr { span, term: Term::Value(Value::Number(number as i64)) }
 }

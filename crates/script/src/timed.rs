@@ -1,16 +1,16 @@
 //! Finds the invariants that depend on time or on requests, which the model checker cannot check.
 
-use crate::intrinsic::Intrinsic;
-use crate::program::{Built, Deed, Expr, Handler, Known, Program, Step, Term, Variable};
+use crate::design::Design;
+use crate::program::{Built, Deed, Expr, Handler, Intrinsic, Known, Step, Term, Variable};
 use crate::value::Value;
 use std::collections::BTreeSet;
 
 /// For each invariant, whether it reads time or requests: itself, in a function that it calls, or through a ghost
 /// variable that such an invariant writes.
-pub(crate) fn invariants(program: &Program) -> Vec<bool> {
-    let uses: Vec<Uses> = program.invariants.iter().map(|invariant| Uses::of(&invariant.handler, program)).collect();
+fn invariants(design: &Design) -> Vec<bool> {
+    let uses: Vec<Uses> = design.invariants.iter().map(|invariant| Uses::of(&invariant.handler, design)).collect();
     let mut timed: Vec<bool> =
-        program.invariants.iter().zip(&uses).map(|(it, uses)| it.needs.time || uses.time).collect();
+        design.invariants.iter().zip(&uses).map(|(it, uses)| it.needs.time || uses.time).collect();
     loop {
         let writers = uses.iter().zip(&timed).filter(|(_, is_timed)| **is_timed);
         let ghosts: BTreeSet<u16> = writers.flat_map(|(uses, _)| &uses.written).copied().collect();
@@ -21,9 +21,16 @@ pub(crate) fn invariants(program: &Program) -> Vec<bool> {
     }
 }
 
+impl Design {
+    /// The invariants that can be judged by the states that nodes are and were in, whenever that is.
+    pub fn timeless(&self) -> impl Iterator<Item = &'static str> {
+        self.invariants.iter().zip(invariants(self)).filter(|(_, is_timed)| !is_timed).map(|(it, _)| it.name)
+    }
+}
+
 /// All expressions of these steps and values, and of the functions that they can call, with their parts.
-pub(crate) fn expressions<'a>(steps: Vec<&'a Step>, values: Vec<&'a Expr>, program: &'a Program) -> Vec<&'a Expr> {
-    Uses { steps, values, ..Uses::default() }.completed(program).expressions
+pub(crate) fn expressions<'a>(steps: Vec<&'a Step>, values: Vec<&'a Expr>, design: &'a Design) -> Vec<&'a Expr> {
+    Uses { steps, values, ..Uses::default() }.completed(design).expressions
 }
 
 /// What a handler uses, with all the functions that it can call.
@@ -41,14 +48,14 @@ struct Uses<'a> {
 }
 
 impl<'a> Uses<'a> {
-    fn of(handler: &'a Handler, program: &'a Program) -> Uses<'a> {
-        Uses { steps: handler.body.iter().collect(), ..Uses::default() }.completed(program)
+    fn of(handler: &'a Handler, design: &'a Design) -> Uses<'a> {
+        Uses { steps: handler.body.iter().collect(), ..Uses::default() }.completed(design)
     }
 
-    fn completed(mut self, program: &'a Program) -> Uses<'a> {
+    fn completed(mut self, design: &'a Design) -> Uses<'a> {
         loop {
             while let Some(expr) = self.values.pop() {
-                self.value(expr, program);
+                self.value(expr, design);
             }
             let Some(step) = self.steps.pop() else { return self };
             self.step(step);
@@ -86,7 +93,7 @@ impl<'a> Uses<'a> {
         }
     }
 
-    fn value(&mut self, expr: &'a Expr, program: &'a Program) {
+    fn value(&mut self, expr: &'a Expr, design: &'a Design) {
         self.expressions.push(expr);
         let values = &mut self.values;
         match &expr.term {
@@ -106,20 +113,23 @@ impl<'a> Uses<'a> {
             }
             Term::Call(number, given) => {
                 values.extend(given);
-                let function = match (Intrinsic::of(*number), &given[..]) {
-                    (None, _) => usize::from(*number),
-                    (Some(Intrinsic::SortByFunction), [_, Expr { term: Term::Value(Value::Number(by)), .. }]) => {
-                        *by as usize
-                    }
-                    (Some(intrinsic), _) => {
-                        self.time |= intrinsic == Intrinsic::Steady;
-                        return;
-                    }
-                };
-                if self.functions.insert(function) {
-                    self.steps.extend(program.functions.get(function).into_iter().flat_map(|it| &it.body));
+                self.call(usize::from(*number), design);
+            }
+            Term::Intrinsic(intrinsic, given) => {
+                values.extend(given);
+                self.time |= *intrinsic == Intrinsic::Steady;
+                if let (Intrinsic::SortByFunction, [_, Expr { term: Term::Value(Value::Number(by)), .. }]) =
+                    (intrinsic, &given[..])
+                {
+                    self.call(*by as usize, design);
                 }
             }
+        }
+    }
+
+    fn call(&mut self, function: usize, design: &'a Design) {
+        if self.functions.insert(function) {
+            self.steps.extend(design.functions.get(function).into_iter().flat_map(|it| &it.body));
         }
     }
 }

@@ -2,7 +2,6 @@
 
 use crate::lab::Lab;
 use netsplit_script::read;
-use netsplit_script::script::line_of_mistake;
 use netsplit_sim::{Intervention, NodeId, Span};
 
 const ADD: &str = r#"{"add": {}}"#;
@@ -74,7 +73,10 @@ fn an_invariant_runs_again_when_only_the_durable_value_changes() {
 #[test]
 fn only_disk_variables_are_durable_and_the_word_stays_a_name() {
     let mut lab = Lab::new("memory x = 0\ninvariant i { let y = durable(nodes[0].z) }", 1);
-    assert_eq!(line_of_mistake(&lab.play(1).0.violations()[0]), Some((2, "nodes have no `disk` variable `z`")));
+    assert_eq!(
+        lab.play(1).violated()[0],
+        ("no-mistakes", vec!["line 2 of the script: nodes have no `disk` variable `z`"])
+    );
     // Whoever moves a variable from the disk into memory wants to see what breaks, and not a mistake.
     let moved = "memory x = 7\ninvariant i { if durable(nodes[0].x) == 7 { fail \"is seen\" } }";
     assert_eq!(Lab::new(moved, 1).play(1).violated(), [("i", vec!["is seen"])]);
@@ -117,7 +119,7 @@ fn a_node_that_keeps_too_much_is_stopped_at_its_largest_variable() {
     let script = "memory a = [0]\nmemory b = 0\nmemory c = 0\nmemory d = 0
         on start { for i in 0..15 { a += a } b = a c = a + [1] d = a }";
     let mut lab = Lab::new(script, 1);
-    assert_eq!(line_of_mistake(&lab.play(1).0.violations()[0]).map(|(line, _)| line), Some(3));
+    assert!(lab.play(1).violated()[0].1[0].starts_with("line 3 of the script: "));
 }
 
 #[test]

@@ -1,23 +1,28 @@
 //! Nodes that run a script, on a network without faults.
 
-use netsplit_script::script::Judge;
-use netsplit_script::{Answer, Request, Script, ScriptNode, Settings, read};
-use netsplit_sim::{Intervention, NodeId, Played, Recording, Seat, Seed, Setup, Span, Topology, World};
-use std::sync::Arc;
+use netsplit_common::{Bugs, Cast, Entry};
+use netsplit_script::script::{Config, Judge};
+use netsplit_script::{Answer, Request, Script, design};
+use netsplit_sim::{Intervention, NodeId, Played, Recording, Seed, Setup, Span, Topology, World};
+use std::iter::{repeat, repeat_n};
 
 pub struct Lab(pub Recording<Script, Judge>);
 
 impl Lab {
     /// So many nodes that run a script.
     pub fn new(script: &str, nodes: u16) -> Lab {
-        let program = read(script).unwrap_or_else(|mistakes| {
+        if let Err(mistakes) = design(script) {
             let said: Vec<_> = mistakes.iter().map(|one| format!("{:?} {one}", one.place(script))).collect();
             panic!("{said:#?}")
-        });
-        let settings = Arc::new(Settings { program: Arc::new(program), exam: None, nodes });
+        }
+        let config = Config { script: script.to_owned(), exam: String::new() };
+        // Each kind has its usual number of nodes, and the last kind has those that are left.
+        let kinds = Script::about(&config).expect("the script can run").parts;
+        let usual = kinds.iter().enumerate().flat_map(|(part, kind)| repeat_n(part, kind.usual.into()));
+        let cast = Cast { parts: usual.chain(repeat(kinds.len() - 1)).take(nodes.into()).collect() };
         let world = World::new(Setup {
             seed: Seed(1),
-            nodes: (0..nodes).map(|_| Seat::<Script, ScriptNode>::new(settings.clone())).collect(),
+            nodes: Script::processes(&config, Bugs::NONE, &cast).expect("the script can run"),
             topology: Topology::default(),
             network: Default::default(),
             disk: (Span::ZERO, false),

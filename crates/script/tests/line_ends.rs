@@ -1,7 +1,6 @@
 //! A script means the same, and has the same line numbers, however its lines end.
 
 use crate::lab::Lab;
-use netsplit_script::script::line_of_mistake;
 use netsplit_script::{design, highlight, read, warnings};
 
 const ENDS: [&str; 3] = ["\n", "\r\n", "\r"];
@@ -31,7 +30,7 @@ fn lines_and_comments_end_in_every_way() {
         assert_eq!(other.program.invariants[0].statement, "It stays small.", "{end:?}");
         assert_eq!(highlight(&script).len(), highlight(SCRIPT).len(), "{end:?}");
         let mut lab = Lab::new(&script, 1);
-        assert_eq!(line_of_mistake(&lab.play(1).0.violations()[0]).map(|(line, _)| line), Some(9), "{end:?}");
+        assert!(lab.play(1).violated()[0].1[0].starts_with("line 9 of the script: "), "{end:?}");
     }
 }
 

@@ -143,8 +143,7 @@ impl Exercise {
         let (about, first) = (check(solved)?, check(&self.scenario)?);
         for request in exam::requests(&exam) {
             let (name, head) = (request.name, format!("on request {}({})", request.name, request.fields.join(", ")));
-            let fits =
-                design.program.requests.iter().any(|it| it.name == name && it.fields.len() == request.fields.len());
+            let fits = design.requests.iter().any(|it| it.name == name && it.fields.len() == request.fields.len());
             let able = if fits { names::handlers(about, solved, name) } else { Vec::new() };
             let lacking = names::handlers(first, &self.scenario, name).into_iter().find(|node| !able.contains(node));
             if let Some(node) = lacking.or((!fits).then_some(NodeId(0))) {

@@ -49,8 +49,6 @@ const EXCEPTIONS: &[(&str, &str)] = &[
     ("told/paragraphs.rs", ".en.chars().count() < room"),
     // A released card holds a Lamport clock as digits.
     ("analysis/src/picture/mod.rs", "number.en.parse()"),
-    // `line_of_mistake` is released, and is given nothing but the sentence.
-    ("script/judge.rs", "evidence.text.strip_prefix("),
 ];
 
 /// How the names of methods begin that search, split, parse or compare.
@@ -137,10 +135,6 @@ fn nothing_reads_a_sentence_or_a_label() {
         }
         for statement in readings(&source, &allowed) {
             found.push(format!("{path}: {statement}"));
-        }
-        let may_name_it = ["script/judge.rs", "script/mod.rs", "run/src/script.rs"].iter().any(|it| path.ends_with(it));
-        if !may_name_it && code(&source).contains("line_of_mistake") {
-            found.push(format!("{path}: `line_of_mistake` parses a sentence; use `internal::mistake`"));
         }
     }
     assert!(found.is_empty(), "give these facts typed fields, and read those:\n{}", found.join("\n"));

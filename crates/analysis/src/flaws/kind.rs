@@ -8,7 +8,6 @@ use netsplit_histories::transactions::Isolation;
 use netsplit_histories::verdict::Level;
 use netsplit_run::transactions::PROMISED;
 use netsplit_run::{Scenario, model_in_sentence, script};
-use netsplit_script::script::is_progress_check;
 use netsplit_sim::Time;
 use netsplit_text::{Bilingual, Localise, told};
 
@@ -49,7 +48,7 @@ pub enum FlawKind {
 
 /// Whether a flaw of a script's run is a lack of progress: something never happens that should.
 pub fn is_stall(scenario: &Scenario, flaw: &Flaw) -> bool {
-    let is_eventually = |name| script::design(scenario).is_some_and(|it| is_progress_check(&it, name));
+    let is_eventually = |name| script::design(scenario).is_some_and(|it| it.is_progress_check(name));
     match FlawKind::from(flaw) {
         FlawKind::Invariant(name) => name == ANSWERED || is_eventually(name),
         kind => kind == FlawKind::Deadlock,

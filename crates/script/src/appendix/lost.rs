@@ -37,13 +37,13 @@ pub(super) fn missing(name: &str) -> Bilingual {
 }
 
 fn source<'a>(design: &'a Design, expr: &Expr) -> &'a str {
-    &design.program.text[expr.span.start as usize..expr.span.end as usize]
+    &design.text[expr.span.start as usize..expr.span.end as usize]
 }
 
 /// A function of the rules hides one of the language that has the same name.
 fn function_of_rules<'a>(new: &'a Design, appendix: &Range<usize>) -> Option<&'a str> {
     let is_in_rules = |expr: &Expr| match &expr.term {
-        Term::Call(number, _) => new.program.functions.get(usize::from(*number)).is_some_and(|function| {
+        Term::Call(number, _) => new.functions.get(usize::from(*number)).is_some_and(|function| {
             function.body.first().is_none_or(|step| !appendix.contains(&(step.span.start as usize)))
         }),
         _ => false,
@@ -56,7 +56,7 @@ fn function_of_rules<'a>(new: &'a Design, appendix: &Range<usize>) -> Option<&'a
 fn lost_text(old: &Design, start: usize, script: &str, appendix: &Range<usize>) -> Option<String> {
     let words = |rules: &str| Vec::from_iter(tokens(rules).iter().map(|token| token.of(rules).to_owned()));
     let (was, now) =
-        (words(&old.program.text[..start]), [&script[..appendix.start], &script[appendix.end..]].map(words).concat());
+        (words(&old.text[..start]), [&script[..appendix.start], &script[appendix.end..]].map(words).concat());
     let has = |words: &[String], quoted: &str| {
         let is_request = |pair: &[String]| pair[0] == "request" && pair[1] == quoted.trim_matches('"');
         words.iter().any(|word| word == quoted) || words.windows(2).any(is_request)

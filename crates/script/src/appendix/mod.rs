@@ -60,7 +60,7 @@ impl Changed {
         }
 
         // A `bug` names the invariant that it breaks.
-        let names = String::from_iter(old.program.invariants.iter().map(|it| format!("\ninvariant {} {{ }}", it.name)));
+        let names = String::from_iter(old.invariants.iter().map(|it| format!("\ninvariant {} {{ }}", it.name)));
         let Ok(new) = design(&(rules + &names)) else { return Changed::Rules(text.to_owned()) };
         let fitted = match variables::follow(&old, start, &new) {
             Ok(fitted) => fitted,
@@ -96,7 +96,7 @@ fn find_appendix(old: &Design, appendix: &str, text: &str) -> Option<Range<usize
     let Some(start) = appendix_start(text) else { return appendix.is_empty().then_some(text.len()..text.len()) };
     let rest = &text[start..];
     let (expected, found) = (significant(appendix), significant(rest));
-    let is_variable = |word: &str| old.program.disk.names.contains(&word) || old.program.memory.names.contains(&word);
+    let is_variable = |word: &str| old.disk.names.contains(&word) || old.memory.names.contains(&word);
     let is_same = |(was, now): (&Token, &Token)| {
         let (was, now) = (words(was, appendix), words(now, rest));
         was.len() == now.len() && was.iter().zip(&now).all(|(was, now)| was == now || is_variable(was))

@@ -11,7 +11,7 @@ use std::ops::Range;
 /// # Errors
 /// The name of a variable that a check reads, and that is gone.
 pub(super) fn follow(old: &Design, start: usize, new: &Design) -> Result<String, String> {
-    let text = &old.program.text;
+    let text = &old.text;
     let successors = Successors::between(old, start, new);
     let mut edits: Vec<(Range<usize>, String)> = Vec::new();
     for read in field_reads(old).unwrap_or_default() {
@@ -76,8 +76,8 @@ struct Successors<'a> {
 
 impl<'a> Successors<'a> {
     fn between(old: &Design, start: usize, new: &'a Design) -> Successors<'a> {
-        let old_lines = code(&old.program.text[..start]);
-        let mut edited = code(&new.program.text);
+        let old_lines = code(&old.text[..start]);
+        let mut edited = code(&new.text);
         edited.retain(|line| !old_lines.contains(line));
         let mut renamed = Vec::new();
         for was in &old.kinds {

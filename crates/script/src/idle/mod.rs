@@ -109,11 +109,10 @@ pub struct Usage<'a> {
 /// The warnings after a search that has found nothing, in the order of the text.
 pub fn idle_warnings(design: &Design, usage: &Usage) -> Vec<IdleWarning> {
     let searched = Searched { design, usage };
-    let program = &design.program;
     let mut warnings = Vec::new();
     for name in usage.failed_requests {
-        let handler = program.requests.iter().find(|request| request.name == *name).map(|request| &request.handler);
-        if let Some(head) = handler.and_then(|handler| program.lines.get(usize::from(handler.line))) {
+        let handler = design.requests.iter().find(|request| request.name == *name).map(|request| &request.handler);
+        if let Some(head) = handler.and_then(|handler| design.lines.get(usize::from(handler.line))) {
             warnings.push(IdleWarning { line: head.row + 1, kind: IdleKind::NoSuccess, text: (*name).to_owned() });
         }
     }
@@ -160,7 +159,7 @@ impl Searched<'_> {
     }
 
     fn source(&self, from: u32, to: u32) -> &str {
-        self.design.program.text.get(from as usize..to as usize).unwrap_or_default()
+        self.design.text.get(from as usize..to as usize).unwrap_or_default()
     }
 
     fn line_at(&self, offset: u32) -> u32 {
@@ -172,7 +171,7 @@ impl Searched<'_> {
     }
 
     fn silenced_lines(&self) -> Vec<u32> {
-        let text = &self.design.program.text;
+        let text = &self.design.text;
         let comments = tokens(text).into_iter().filter(|token| token.kind == Kind::Comment);
         let silencing = comments.filter(|token| token.of(text).trim_start_matches(['/', ' ']).starts_with(NO_WARNING));
         silencing.map(|token| self.line_at(token.from)).collect()

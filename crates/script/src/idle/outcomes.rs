@@ -42,9 +42,8 @@ impl Outcome {
 /// Where the expressions begin that invariants can compute, in order.
 fn probes(design: &Design) -> &Arc<[u32]> {
     design.probes.get_or_init(|| {
-        let program = &design.program;
-        let steps = program.invariants.iter().flat_map(|invariant| &invariant.handler.body).collect();
-        let mut starts: Vec<u32> = expressions(steps, Vec::new(), program).iter().map(|expr| expr.span.start).collect();
+        let steps = design.invariants.iter().flat_map(|invariant| &invariant.handler.body).collect();
+        let mut starts: Vec<u32> = expressions(steps, Vec::new(), design).iter().map(|expr| expr.span.start).collect();
         starts.shared_sort();
         starts.dedup();
         starts.into()

@@ -6,8 +6,8 @@
 
 use super::syntax::{assignments, blocks, expressions_in, literal_values, variable_name};
 use super::{IdleKind, Outcome, Searched};
-use crate::intrinsic::Intrinsic;
-use crate::program::{Block, Built, Deed, Expr, Handler, Operator, Program, Step, Term, Variable};
+use crate::design::Design;
+use crate::program::{Block, Built, Deed, Expr, Handler, Intrinsic, Operator, Step, Term, Variable};
 use crate::read::is_constant;
 use crate::timed::expressions;
 use crate::value::Value;
@@ -22,14 +22,13 @@ pub(super) struct Premise {
 
 /// Those of the invariants, and of the functions that only invariants call.
 pub(super) fn never_met(searched: &Searched) -> Vec<Premise> {
-    let (design, no_functions) = (searched.design, Program::default());
-    let program = &design.program;
+    let (design, no_functions) = (searched.design, Design::default());
     let is_for_invariants = |function: &&Handler| {
         function.body.first().is_some_and(|step| design.runnable.get(usize::from(step.line)) == Some(&false))
     };
-    let invariants = program.invariants.iter().map(|invariant| &invariant.handler);
+    let invariants = design.invariants.iter().map(|invariant| &invariant.handler);
     let mut premises = Vec::new();
-    for handler in invariants.chain(program.functions.iter().filter(is_for_invariants)) {
+    for handler in invariants.chain(design.functions.iter().filter(is_for_invariants)) {
         let all = expressions_in(&handler.body, &no_functions);
         let counts: Vec<&Expr> = all.iter().filter_map(|expr| count_with_threshold(expr)).collect();
         let mut review = Review { searched, no_functions: &no_functions, all, counts, premises: &mut premises };
@@ -44,7 +43,7 @@ pub(super) fn never_met(searched: &Searched) -> Vec<Premise> {
 /// Goes through one invariant or function.
 struct Review<'a> {
     searched: &'a Searched<'a>,
-    no_functions: &'a Program,
+    no_functions: &'a Design,
     /// All its expressions.
     all: Vec<&'a Expr>,
     /// Those that it compares with a threshold.
@@ -103,7 +102,7 @@ impl Review<'_> {
 
     /// Whether some steps have more to check, or gather something that will be checked.
     fn checks(&self, steps: &[Step]) -> bool {
-        let functions = &self.searched.design.program.functions;
+        let functions = &self.searched.design.functions;
         let checks = |step: &Step| match &step.deed {
             Deed::If(..) | Deed::While(..) => true,
             // A flag says that the check is over.
@@ -112,10 +111,10 @@ impl Review<'_> {
                 Variable::Local(local) => self.is_count(local),
                 variable => matches!(variable, Variable::Ghost(_)),
             },
-            Deed::Call(Expr { term: Term::Call(number, _), .. }) => match functions.get(usize::from(*number)) {
-                Some(function) => !always_fails(&function.body),
-                None => Intrinsic::of(*number) == Some(Intrinsic::Assert),
-            },
+            Deed::Call(Expr { term: Term::Call(number, _), .. }) => {
+                !always_fails(&functions[usize::from(*number)].body)
+            }
+            Deed::Call(Expr { term: Term::Intrinsic(Intrinsic::Assert, _), .. }) => true,
             _ => false,
         };
         !always_fails(steps) && blocks(steps).into_iter().flatten().any(checks)
@@ -132,13 +131,15 @@ impl Review<'_> {
             let (mut fixed, mut others) = (0, 0);
             for expr in expressions(Vec::new(), vec![part], self.no_functions) {
                 match &expr.term {
-                    Term::At(_)
-                        if variable_name(expr, &design.program).and_then(|it| literal_values(design, it))
-                            == Some(1) =>
-                    {
+                    Term::At(_) if variable_name(expr, design).and_then(|it| literal_values(design, it)) == Some(1) => {
                         fixed += 1;
                     }
-                    Term::At(_) | Term::Variable(_) | Term::Known(_) | Term::Call(..) | Term::Built(..) => others += 1,
+                    Term::At(_)
+                    | Term::Variable(_)
+                    | Term::Known(_)
+                    | Term::Call(..)
+                    | Term::Built(..)
+                    | Term::Intrinsic(..) => others += 1,
                     _ => {}
                 }
             }
@@ -187,7 +188,7 @@ impl Review<'_> {
         };
         let Searched { design, usage } = self.searched;
         let was_set = |expr: &Expr| {
-            let steps = variable_name(expr, &design.program).map(|name| assignments(design, name));
+            let steps = variable_name(expr, design).map(|name| assignments(design, name));
             steps.unwrap_or_default().iter().any(|step| usage.lines.contains(&step.line))
         };
         self.all.iter().any(orders_locals)
@@ -277,9 +278,8 @@ fn always_fails(steps: &[Step]) -> bool {
 
 /// An `all`, `any` or `count`, with its arguments.
 fn quantifier(expr: &Expr) -> Option<(Intrinsic, &[Expr])> {
-    let Term::Call(number, given) = &expr.term else { return None };
-    let which = Intrinsic::of(*number)?;
-    matches!(which, Intrinsic::All | Intrinsic::Any | Intrinsic::Count).then_some((which, given))
+    let Term::Intrinsic(which, given) = &expr.term else { return None };
+    which.is_quantifier().then_some((*which, given))
 }
 
 /// The number that a comparison holds against a threshold, as in `len(leaders) > 1`. Nothing if it only asks whether there is any,

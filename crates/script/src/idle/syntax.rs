@@ -1,19 +1,18 @@
 //! What the warnings ask of a script's text.
 
 use crate::design::Design;
-use crate::program::{Block, Deed, Expr, Handler, Program, Step, Term, Variable};
+use crate::program::{Block, Deed, Expr, Handler, Step, Term, Variable};
 use crate::read::DURABLE;
 use crate::timed::expressions;
 use crate::value::Value;
 
 /// All handlers, functions and invariants.
 pub(super) fn handlers(design: &Design) -> Vec<&Handler> {
-    let program = &design.program;
-    let mut all: Vec<&Handler> = program.start.iter().chain(&program.functions).collect();
+    let mut all: Vec<&Handler> = design.start.iter().chain(&design.functions).collect();
     all.extend(design.kinds.iter().flat_map(|kind| &kind.start));
-    all.extend(program.messages.iter().chain(&program.requests).map(|message| &message.handler));
-    all.extend(program.timers.iter().map(|(_, handler)| handler));
-    all.extend(program.invariants.iter().map(|invariant| &invariant.handler));
+    all.extend(design.messages.iter().chain(&design.requests).map(|message| &message.handler));
+    all.extend(design.timers.iter().map(|(_, handler)| handler));
+    all.extend(design.invariants.iter().map(|invariant| &invariant.handler));
     all
 }
 
@@ -36,14 +35,14 @@ pub(super) fn blocks(steps: &[Step]) -> Vec<&[Step]> {
 }
 
 /// The expressions of a block with all their parts, but not those of the functions that it calls.
-pub(super) fn expressions_in<'a>(block: &'a Block, no_functions: &'a Program) -> Vec<&'a Expr> {
+pub(super) fn expressions_in<'a>(block: &'a Block, no_functions: &'a Design) -> Vec<&'a Expr> {
     expressions(block.iter().collect(), Vec::new(), no_functions)
 }
 
 /// The name of the node's variable that an expression reads, as `role` or as `node.role`.
-pub(super) fn variable_name<'a>(expr: &'a Expr, program: &Program) -> Option<&'a str> {
+pub(super) fn variable_name<'a>(expr: &'a Expr, design: &Design) -> Option<&'a str> {
     match &expr.term {
-        Term::Variable(variable) => name_of(*variable, program),
+        Term::Variable(variable) => name_of(*variable, design),
         Term::At(pair) => match &pair.1.term {
             Term::Value(Value::Text(name)) => Some(name.strip_prefix(DURABLE).unwrap_or(name)),
             _ => None,
@@ -52,10 +51,10 @@ pub(super) fn variable_name<'a>(expr: &'a Expr, program: &Program) -> Option<&'a
     }
 }
 
-fn name_of(variable: Variable, program: &Program) -> Option<&'static str> {
+fn name_of(variable: Variable, design: &Design) -> Option<&'static str> {
     match variable {
-        Variable::Disk(at) => program.disk.names.get(usize::from(at)).copied(),
-        Variable::Memory(at) => program.memory.names.get(usize::from(at)).copied(),
+        Variable::Disk(at) => design.disk.names.get(usize::from(at)).copied(),
+        Variable::Memory(at) => design.memory.names.get(usize::from(at)).copied(),
         Variable::Ghost(_) | Variable::Local(_) => None,
     }
 }
@@ -64,7 +63,7 @@ fn name_of(variable: Variable, program: &Program) -> Option<&'static str> {
 pub(super) fn assignments<'a>(design: &'a Design, name: &str) -> Vec<&'a Step> {
     let changes_it = |step: &&Step| match &step.deed {
         Deed::Set(place, _) | Deed::Add(place, _) | Deed::Subtract(place, _) => {
-            name_of(place.variable, &design.program) == Some(name)
+            name_of(place.variable, design) == Some(name)
         }
         _ => false,
     };
@@ -74,9 +73,8 @@ pub(super) fn assignments<'a>(design: &'a Design, name: &str) -> Vec<&'a Step> {
 /// The number of values that the script gives the nodes' variable of this name, with its first one. Nothing if there is no such
 /// variable, or if some value is computed.
 pub(super) fn literal_values(design: &Design, name: &str) -> Option<usize> {
-    let program = &design.program;
     let mut values = Vec::new();
-    for variables in [&program.disk, &program.memory] {
+    for variables in [&design.disk, &design.memory] {
         let declared = variables.names.iter().zip(&variables.first);
         values.extend(declared.filter(|(known, _)| **known == name).map(|(_, first)| first));
     }

@@ -2,7 +2,8 @@
 
 use super::Searched;
 use super::syntax::{expressions_in, handlers, literal_values, variable_name};
-use crate::program::{Expr, Operator, Program, Term};
+use crate::design::Design;
+use crate::program::{Expr, Operator, Term};
 use crate::token::{Kind, tokens};
 use crate::value::Value;
 use std::ops::Range;
@@ -21,7 +22,7 @@ struct Comparison<'a> {
 /// The texts that the script writes only in comparisons, and that nothing else has brought into a run.
 pub(super) fn never_held(searched: &Searched) -> Vec<Range<u32>> {
     let design = searched.design;
-    let no_functions = Program::default();
+    let no_functions = Design::default();
     let mut comparisons = Vec::new();
     for handler in handlers(design) {
         for expr in expressions_in(&handler.body, &no_functions) {
@@ -32,7 +33,7 @@ pub(super) fn never_held(searched: &Searched) -> Vec<Range<u32>> {
     let written = |it: &Comparison| searched.source(it.text.span.start, it.text.span.end);
     comparisons.retain(|it| written(it).starts_with('"') && !matches!(it.other.term, Term::Value(_)));
 
-    let script = &design.program.text;
+    let script = &design.text;
     let mut produced = tokens(script);
     produced.retain(|token| token.kind == Kind::Text && comparisons.iter().all(|it| it.text.span.start != token.from));
 
@@ -46,7 +47,7 @@ pub(super) fn never_held(searched: &Searched) -> Vec<Range<u32>> {
             continue;
         }
         let always_differed = searched.has_been(whole, !if_equal) && !searched.has_been(whole, if_equal);
-        let has_only_literals = variable_name(other, &design.program).and_then(|name| literal_values(design, name));
+        let has_only_literals = variable_name(other, design).and_then(|name| literal_values(design, name));
         if has_only_literals.is_some() || always_differed && !is_listed {
             never_held.push(comparison.text.span.clone());
         }

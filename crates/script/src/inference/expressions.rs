@@ -3,9 +3,8 @@
 use super::misuse::Misuse;
 use super::types::{Slot, Type};
 use super::{FieldRead, Inference, Location};
-use crate::intrinsic::Intrinsic;
 use crate::parameter::{ALL_KINDS, Container};
-use crate::program::{Built, Expr, Known, Message, Operator, Term, Variable};
+use crate::program::{Built, Expr, Intrinsic, Known, Message, Operator, Term, Variable};
 use crate::read::DURABLE;
 use crate::value::Value;
 use std::sync::Arc;
@@ -65,7 +64,7 @@ impl Inference<'_> {
             Term::Known(Known::Me) => Type::node(ALL_KINDS),
             Term::Known(Known::Peers | Known::Nodes) => Type::list(&Type::node(ALL_KINDS)),
             // An exam sees the requests of another script.
-            Term::Known(Known::Asked | Known::Answered) if self.design.program.requests.is_empty() => Type::unknown(),
+            Term::Known(Known::Asked | Known::Answered) if self.design.requests.is_empty() => Type::unknown(),
             Term::Known(Known::Asked | Known::Answered) => Type::list(&self.load(Location::Request)),
             Term::List(items) => self.list(items),
             Term::Map(pairs) => self.map(pairs),
@@ -98,13 +97,11 @@ impl Inference<'_> {
                 self.expression(&part.0).shifted()
             }
             Term::Built(built, given) => self.built(*built, given),
-            Term::Call(number, given) => match Intrinsic::of(*number) {
-                Some(intrinsic) => self.intrinsic(intrinsic, given),
-                None => {
-                    let given = given.iter().map(|it| self.expression(it)).collect();
-                    self.call(usize::from(*number), given)
-                }
-            },
+            Term::Intrinsic(intrinsic, given) => self.intrinsic(*intrinsic, given),
+            Term::Call(number, given) => {
+                let given = given.iter().map(|it| self.expression(it)).collect();
+                self.call(usize::from(*number), given)
+            }
         }
     }
 
@@ -203,9 +200,9 @@ impl Inference<'_> {
 
     /// `node.name`. It is unknown in an exam, which reads the variables of another script.
     fn node_variable(&mut self, name: &str) -> Type {
-        let program = &self.design.program;
-        let disk = (0..).map(Variable::Disk).zip(program.disk.names);
-        let memory = (0..).map(Variable::Memory).zip(program.memory.names);
+        let design = self.design;
+        let disk = (0..).map(Variable::Disk).zip(design.disk.names);
+        let memory = (0..).map(Variable::Memory).zip(design.memory.names);
         let mut found: Option<Type> = None;
         for (variable, _) in disk.chain(memory).filter(|(_, known)| **known == name) {
             found.get_or_insert_default().join(&self.load(Location::Variable(variable)));
@@ -221,7 +218,7 @@ impl Inference<'_> {
             _ => return Type::unknown(),
         }
         self.calls.push(function);
-        let result = self.run(&self.design.program.functions[function], given);
+        let result = self.run(&self.design.functions[function], given);
         self.calls.pop();
         result
     }
@@ -260,7 +257,7 @@ impl Inference<'_> {
             (Intrinsic::Members, [kind]) => return Type::list(&Type::node(1 << number_of(kind))),
             (Intrinsic::First, [kind]) => return Type::node(1 << number_of(kind)),
             (Intrinsic::Sent, [message]) => {
-                return Type::list(&self.sent(&self.design.program.messages[number_of(message)]));
+                return Type::list(&self.sent(&self.design.messages[number_of(message)]));
             }
             (Intrinsic::Default, _) => return self.all(given),
             (Intrinsic::SortByField | Intrinsic::SortByFunction, [list, by]) => {
@@ -280,7 +277,7 @@ impl Inference<'_> {
             }
             (Intrinsic::StartTimer, [timer, arguments, times @ ..]) => {
                 let arguments = self.expression(arguments);
-                self.store(Location::Timer(self.design.program.timers[number_of(timer)].0), &arguments);
+                self.store(Location::Timer(self.design.timers[number_of(timer)].0), &arguments);
                 self.all(times);
             }
             (Intrinsic::Assert, _) => {

@@ -149,10 +149,10 @@ impl<'a> Inference<'a> {
     }
 
     fn first_values(&mut self) {
-        let program = &self.design.program;
-        let disk = (0..).map(Variable::Disk).zip(&program.disk.first);
-        let memory = (0..).map(Variable::Memory).zip(&program.memory.first);
-        let ghosts = (0..).map(Variable::Ghost).zip(&program.ghosts.first);
+        let design = self.design;
+        let disk = (0..).map(Variable::Disk).zip(&design.disk.first);
+        let memory = (0..).map(Variable::Memory).zip(&design.memory.first);
+        let ghosts = (0..).map(Variable::Ghost).zip(&design.ghosts.first);
         for (variable, first) in disk.chain(memory).chain(ghosts) {
             let first = self.expression(first);
             self.store(Location::FirstValue(variable), &first);
@@ -161,24 +161,24 @@ impl<'a> Inference<'a> {
     }
 
     fn handlers(&mut self, sometimes: &[Sometimes]) {
-        let Design { program, kinds, .. } = self.design;
-        for start in program.start.iter().chain(kinds.iter().flat_map(|kind| &kind.start)) {
+        let design = self.design;
+        for start in design.start.iter().chain(design.kinds.iter().flat_map(|kind| &kind.start)) {
             self.run(start, Vec::new());
         }
-        for request in &program.requests {
+        for request in &design.requests {
             self.request(request);
         }
-        for message in &program.messages {
+        for message in &design.messages {
             let mut given = self.carried(Location::Message(message.name), message.fields.len());
             given.push(Type::node(ALL_KINDS));
             self.run(&message.handler, given);
         }
-        for (name, handler) in &program.timers {
+        for (name, handler) in &design.timers {
             let given = self.carried(Location::Timer(name), handler.places.into());
             self.run(handler, given);
         }
         self.is_check = true;
-        for invariant in &program.invariants {
+        for invariant in &design.invariants {
             self.run(&invariant.handler, Vec::new());
         }
         for Sometimes { condition, .. } in sometimes {

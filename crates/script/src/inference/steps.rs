@@ -75,7 +75,7 @@ impl Inference<'_> {
                 self.result.join(&value);
             }
             Deed::Send(message, given, to) => {
-                let name = self.design.program.messages[usize::from(*message)].name;
+                let name = self.design.messages[usize::from(*message)].name;
                 let given = self.list(given);
                 self.store(Location::Message(name), &given);
                 let to = self.expression(to);
@@ -98,7 +98,7 @@ impl Inference<'_> {
     fn receivers(&self, message: &str) -> Kinds {
         let mut kinds = ALL_KINDS;
         for (number, kind) in self.design.kinds.iter().enumerate() {
-            if handler(&kind.messages, message, &self.design.program.messages).is_none() {
+            if handler(&kind.messages, message, &self.design.messages).is_none() {
                 kinds &= !(1 << number);
             }
         }

@@ -26,7 +26,7 @@ pub struct Usages(Vec<Usage>);
 impl Usages {
     pub fn new(design: &Design) -> Usages {
         let mut all = Usages(Vec::new());
-        for request in &design.program.requests {
+        for request in &design.requests {
             for name in request.fields {
                 let is_settled = DATA.contains(name) || design.typed_parameters.contains(&(request.name, name));
                 if !is_settled && all.argument(request.name, name).is_none() {

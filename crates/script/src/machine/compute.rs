@@ -1,7 +1,6 @@
 //! Evaluates expressions.
 
 use super::{Machine, Run, unseen};
-use crate::intrinsic::Intrinsic;
 use crate::mistake::{Mistake, Wrong};
 use crate::program::{Built, Expr, Known, Operator, Term};
 use crate::value::sealed::unsealed;
@@ -72,13 +71,11 @@ impl Machine<'_> {
                 self.cost.copied += u64::from(part.weight());
                 part
             }
+            Term::Intrinsic(intrinsic, given) => return self.intrinsic(*intrinsic, given, expr),
             Term::Call(number, given) => {
-                if let Some(intrinsic) = Intrinsic::of(*number) {
-                    return self.intrinsic(intrinsic, given, expr);
-                }
                 let given = self.several(given)?;
-                let program = self.program;
-                return self.run(&program.functions[usize::from(*number)], given);
+                let design = self.design;
+                return self.run(&design.functions[usize::from(*number)], given);
             }
             Term::Built(built, given) => {
                 let given = self.several(given)?;

@@ -4,8 +4,7 @@
 //! while the variables of its loops still have their values.
 
 use super::Machine;
-use crate::intrinsic::Intrinsic;
-use crate::program::{Block, Deed, Expr, Operator, Term, Variable};
+use crate::program::{Block, Deed, Expr, Intrinsic, Operator, Term, Variable};
 use crate::read::DURABLE;
 use crate::value::Value;
 use netsplit_sim::NodeId;
@@ -115,11 +114,11 @@ impl Machine<'_> {
         if !self.finds_items {
             return AtFailure { is_incomplete: true, ..found };
         }
-        let program = self.program;
+        let design = self.design;
         let mut context = Context::default();
-        let is_in_function = !program.invariants.iter().any(|it| context.enter(&it.handler.body, fail));
+        let is_in_function = !design.invariants.iter().any(|it| context.enter(&it.handler.body, fail));
         if is_in_function {
-            program.functions.iter().any(|it| context.enter(&it.body, fail));
+            design.functions.iter().any(|it| context.enter(&it.body, fail));
         }
         let (steps, cost, depth) = (std::mem::take(&mut self.steps), self.cost, self.depth);
         let copies = std::mem::take(&mut self.copies);
@@ -158,12 +157,11 @@ impl<'a> Search<'_, 'a> {
                     }
                 }
             }
-            Term::Call(number, given) if is_opaque(*number) => {
+            Term::Call(_, given) => {
                 self.found.is_incomplete = true;
-                if Intrinsic::of(*number).is_none() {
-                    given.iter().for_each(|it| self.visit(it));
-                }
+                given.iter().for_each(|it| self.visit(it));
             }
+            term if is_opaque(term) => self.found.is_incomplete = true,
             Term::Variable(Variable::Local(place)) => {
                 if let Some(Binding::Let(value)) = self.binding(*place) {
                     self.before(*place, |search| search.visit(value));
@@ -177,7 +175,7 @@ impl<'a> Search<'_, 'a> {
     fn locate(&mut self, expr: &'a Expr) -> Option<Located> {
         match &expr.term {
             Term::Variable(Variable::Ghost(at)) => {
-                let name = self.machine.program.ghosts.names.get(usize::from(*at))?;
+                let name = self.machine.design.ghosts.names.get(usize::from(*at))?;
                 Some(Located::whole(None, name, self.value(expr)?))
             }
             Term::Variable(Variable::Local(place)) => self.locate_local(*place),
@@ -282,20 +280,25 @@ fn first_difference(one: &Value, other: &Value) -> Option<Value> {
     Some(Value::Number(place as i64))
 }
 
-/// Whether a call runs code of the script with names of its own.
-fn is_opaque(number: u16) -> bool {
-    use Intrinsic::{All, Any, Count, SortByFunction};
-    matches!(Intrinsic::of(number), None | Some(All | Any | Count | SortByFunction))
+/// Whether it runs code of the script with names of its own.
+fn is_opaque(term: &Term) -> bool {
+    match term {
+        Term::Call(..) => true,
+        Term::Intrinsic(which, _) => which.is_quantifier() || *which == Intrinsic::SortByFunction,
+        _ => false,
+    }
 }
 
 fn has_opaque_call(expr: &Expr) -> bool {
-    matches!(expr.term, Term::Call(number, _) if is_opaque(number)) || operands(expr).into_iter().any(has_opaque_call)
+    is_opaque(&expr.term) || operands(expr).into_iter().any(has_opaque_call)
 }
 
 fn operands(expr: &Expr) -> Vec<&Expr> {
     match &expr.term {
         Term::Value(_) | Term::Variable(_) | Term::Known(_) => Vec::new(),
-        Term::List(parts) | Term::Call(_, parts) | Term::Built(_, parts) => parts.iter().collect(),
+        Term::List(parts) | Term::Call(_, parts) | Term::Built(_, parts) | Term::Intrinsic(_, parts) => {
+            parts.iter().collect()
+        }
         Term::Map(pairs) => pairs.iter().flat_map(|(key, value)| value.iter().chain([key])).collect(),
         Term::Not(inner) | Term::Minus(inner) => vec![inner],
         Term::And(pair) | Term::Or(pair) | Term::Both(_, pair) | Term::At(pair) => vec![&pair.0, &pair.1],

@@ -1,9 +1,8 @@
-//! Carries out [intrinsics](crate::intrinsic).
+//! Carries out [intrinsics](Intrinsic).
 
 use super::{Machine, Run};
-use crate::intrinsic::Intrinsic;
 use crate::mistake::{Mistake, Wrong};
-use crate::program::Expr;
+use crate::program::{Expr, Intrinsic};
 use crate::value::Value;
 use netsplit_sim::digest::digest;
 use netsplit_sim::told;
@@ -33,7 +32,7 @@ impl Machine<'_> {
             (Intrinsic::Steady, _) => return Ok(self.host.steady()),
             (Intrinsic::Sent, [message]) => {
                 let number = self.number(message)? as usize;
-                let sent = self.host.sent(self.program.messages[number].name).map_err(wrong)?;
+                let sent = self.host.sent(self.design.messages[number].name).map_err(wrong)?;
                 self.cost.copied += u64::from(sent.weight());
                 return Ok(sent);
             }
@@ -74,7 +73,7 @@ impl Machine<'_> {
                 self.host.print(text);
             }
             (Intrinsic::Assert, [condition, why @ ..]) if !self.holds(condition)? => {
-                let text = self.program.text.get(expr.span.start as usize..expr.span.end as usize).unwrap_or("");
+                let text = self.design.text.get(expr.span.start as usize..expr.span.end as usize).unwrap_or("");
                 let what = match self.words(why)? {
                     why if why.is_empty() => told!("`{text}` fails", "`{text}` 不成立"),
                     why => told!("an assertion fails: {why}", "断言不成立：{why}"),
@@ -128,12 +127,12 @@ impl Machine<'_> {
     /// Items with equal keys keep their order.
     fn sorted(&mut self, which: Intrinsic, list: &Expr, by: &Expr) -> Run<Value> {
         let items = self.value(list)?.items().map_err(|wrong| wrong.at(&list.span))?;
-        let (program, key) = (self.program, self.value(by)?);
+        let (design, key) = (self.design, self.value(by)?);
         let mut keyed = Vec::with_capacity(items.len());
         for item in items {
             let key = match (which, &key, &item) {
                 (Intrinsic::SortByFunction, Value::Number(number), _) => {
-                    self.run(&program.functions[*number as usize], [item.clone()])?
+                    self.run(&design.functions[*number as usize], [item.clone()])?
                 }
                 (_, Value::Text(name), Value::Node(node)) => {
                     self.host.look(*node, name).map_err(|wrong| wrong.at(&by.span))?

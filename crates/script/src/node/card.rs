@@ -93,7 +93,7 @@ pub fn request(request: &Request) -> Row {
 
 pub fn answer(request: &Request, answer: &Answer) -> Vec<Item> {
     vec![match answer {
-        _ if answer.is_abandoned() => Item::word(words("outcome unknown", "结果未知")),
+        Answer::Abandoned => Item::word(words("outcome unknown", "结果未知")),
         Answer::Ok => Item::yes(words("ok", "成功")),
         Answer::Value(value) => {
             let key = request.given.iter().find(|(name, _)| *name == "key");

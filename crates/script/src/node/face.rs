@@ -6,11 +6,11 @@ use netsplit_sim::digest::digest;
 use netsplit_sim::{Cell, Face, Prominence, told};
 
 pub(super) fn of(node: &ScriptNode) -> Face {
-    let (program, kind) = (node.program(), node.kind());
+    let (design, kind) = (node.design(), node.kind());
     let role = match node.value("role") {
         Some(Value::Text(role)) => {
             let asked_for = node.deployment.exam.iter().flat_map(|exam| &exam.compared_roles);
-            program.roles.iter().chain(asked_for).copied().find(|known| **known == **role)
+            design.roles.iter().chain(asked_for).copied().find(|known| **known == **role)
         }
         _ => None,
     };
@@ -18,7 +18,7 @@ pub(super) fn of(node: &ScriptNode) -> Face {
     let mut face = Face {
         role,
         prominence: prominence(role),
-        ring: kind.timers.first().map(|timer| program.timers[usize::from(*timer)].0),
+        ring: kind.timers.first().map(|timer| design.timers[usize::from(*timer)].0),
         ..Face::default()
     };
     let mut notes = Vec::new();

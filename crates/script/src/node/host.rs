@@ -47,7 +47,7 @@ impl<'a, 'c> Here<'a, 'c> {
         request: Option<Value>,
     ) -> Self {
         let design = &deployment.design;
-        let seen = vec![0; (design.program.lines.len() + 2 * design.conditions.len()).div_ceil(64)];
+        let seen = vec![0; (design.lines.len() + 2 * design.conditions.len()).div_ceil(64)];
         let (nodes, peers, sent, payloads) = (OnceCell::new(), OnceCell::new(), Cost::default(), Size::default());
         Here { cx, deployment, timers, printed: Vec::new(), nodes, peers, request, seen, sent, payloads }
     }
@@ -73,7 +73,7 @@ impl<'a, 'c> Here<'a, 'c> {
             return Err(Wrong(told!("there is no link to {node}", "没有到 {node} 的链路")));
         }
         let kind = self.deployment.kind_of(to);
-        if design.declares_kinds && handler(&kind.messages, message, &design.program.messages).is_none() {
+        if design.declares_kinds && handler(&kind.messages, message, &design.messages).is_none() {
             let (node, kind) = (node(), kind.name);
             return Err(Wrong(told!(
                 "{node} has no handler for `{message}`: send it to other nodes, or add `on {message}` to the kind `{kind}`",
@@ -121,19 +121,19 @@ impl Host for Here<'_, '_> {
         }
     }
     fn act(&mut self, act: Act) -> Result<(), Wrong> {
-        let program = &self.deployment.design.program;
+        let design = &self.deployment.design;
         match act {
             Act::Send(to, message, values) => {
-                let Message { name, fields, .. } = &program.messages[usize::from(message)];
+                let Message { name, fields, .. } = &design.messages[usize::from(message)];
                 self.check_receiver(to, name)?;
                 self.count(&values)?;
                 self.cx.send(to, Letter { name, fields, values });
             }
             Act::Start(timer, from, to) => {
-                let (name, _) = program.timers[usize::from(timer)];
+                let (name, _) = design.timers[usize::from(timer)];
                 self.cx.set_timer(Timer(name), Span::millis(from)..Span::millis(to));
             }
-            Act::Stop(timer) => self.cx.cancel_timer(Timer(program.timers[usize::from(timer)].0)),
+            Act::Stop(timer) => self.cx.cancel_timer(Timer(design.timers[usize::from(timer)].0)),
             Act::Reply(_, value) if value.holds_sealed() => {
                 return Err(Wrong(told!(
                     "an answer cannot hold a request: only `reply` and `refuse` can use one, after `to`",
@@ -149,7 +149,7 @@ impl Host for Here<'_, '_> {
     fn condition(&mut self, span: &Range<u32>, is_true: bool) {
         let design = &self.deployment.design;
         if let Some(branch) = design.branch(span, is_true)
-            && self.is_new(design.program.lines.len() + usize::from(branch))
+            && self.is_new(design.lines.len() + usize::from(branch))
         {
             self.cx.line(Line(Trace::BRANCH | branch));
         }
@@ -174,7 +174,7 @@ impl Host for Here<'_, '_> {
         }
     }
     fn timer(&mut self, timer: u16, arguments: Value, after: Option<(u64, u64)>) -> Result<(), Wrong> {
-        let (name, _) = self.deployment.design.program.timers[usize::from(timer)];
+        let (name, _) = self.deployment.design.timers[usize::from(timer)];
         match after {
             Some((from, to)) => {
                 let timer = self.timers.start(name, arguments).inspect_err(|_| self.sent.exceeds_limit = true)?;
@@ -185,7 +185,7 @@ impl Host for Here<'_, '_> {
         Ok(())
     }
     fn abandon(&mut self, request: OpId) -> Result<(), Wrong> {
-        self.cx.reply(request, Answer::ABANDONED);
+        self.cx.reply(request, Answer::Abandoned);
         Ok(())
     }
     fn random(&mut self, n: u64) -> u64 {

@@ -10,6 +10,7 @@ use netsplit_sim::{Alter, Forger, MsgName, Protocol, Shape, Tag};
 use serde::ser::SerializeStructVariant;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use std::collections::BTreeMap;
+use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 /// How a history writes the answer to a request that was abandoned.
@@ -52,7 +53,7 @@ pub struct Request {
 }
 
 /// What clients are told. The names are those of all stores (`protocols::shared::kv`), so that their histories are judged.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Answer {
     /// It is done.
     Ok,
@@ -69,15 +70,22 @@ pub enum Answer {
     },
     /// The script knows no such request, and nothing was changed.
     Unsupported,
+    /// Nobody knows whether it was done, and it will not be done later.
+    Abandoned,
 }
 
-impl Answer {
-    /// Nobody knows whether it was done, and it will not be done later. The variants are released, so this is the one value that
-    /// no `reply` gives.
-    pub(crate) const ABANDONED: Answer = Answer::Value(Value::None);
-
-    pub(crate) fn is_abandoned(&self) -> bool {
-        *self == Answer::ABANDONED
+/// As if it were derived, except for `Abandoned`. Stored hashes have that as the one value that no `reply` gives.
+impl Hash for Answer {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        if let Answer::Abandoned = self {
+            return Answer::Value(Value::None).hash(state);
+        }
+        std::mem::discriminant(self).hash(state);
+        match self {
+            Answer::Value(value) => value.hash(state),
+            Answer::Refused { reason } => reason.hash(state),
+            Answer::Ok | Answer::Absent | Answer::CasFailed | Answer::Unsupported | Answer::Abandoned => {}
+        }
     }
 }
 
@@ -134,7 +142,7 @@ impl Protocol for Script {
             Answer::Absent => *answer = Answer::Value(Value::text("'")),
             Answer::CasFailed => *answer = Answer::Ok,
             Answer::Ok => *answer = Answer::CasFailed,
-            Answer::Refused { .. } | Answer::Unsupported => {}
+            Answer::Refused { .. } | Answer::Unsupported | Answer::Abandoned => {}
         }
     }
 }
@@ -153,7 +161,6 @@ pub(super) fn answer(request: &str, value: Value) -> Answer {
 impl Serialize for Answer {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
         match self {
-            _ if self.is_abandoned() => to.serialize_unit_variant("Answer", 6, ABANDONED),
             Answer::Ok => to.serialize_unit_variant("Answer", 0, "ok"),
             Answer::Value(value) => to.serialize_newtype_variant("Answer", 1, "value", value),
             Answer::Absent => to.serialize_unit_variant("Answer", 2, "absent"),
@@ -164,6 +171,7 @@ impl Serialize for Answer {
                 parts.end()
             }
             Answer::Unsupported => to.serialize_unit_variant("Answer", 5, "unsupported"),
+            Answer::Abandoned => to.serialize_unit_variant("Answer", 6, ABANDONED),
         }
     }
 }
@@ -199,5 +207,35 @@ impl<'de> Deserialize<'de> for Request {
         };
         let given = given.into_iter().map(|(name, value)| (lasting(&name), value)).collect();
         Ok(Request { name: lasting(&name), given })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use netsplit_sim::digest::digest;
+
+    #[test]
+    fn answers_keep_their_stored_hashes() {
+        #[derive(Hash)]
+        enum Stored {
+            Ok,
+            Value(Value),
+            Absent,
+            CasFailed,
+            Refused { reason: Arc<str> },
+            Unsupported,
+        }
+        for (answer, stored) in [
+            (Answer::Ok, Stored::Ok),
+            (Answer::Value(Value::Number(7)), Stored::Value(Value::Number(7))),
+            (Answer::Absent, Stored::Absent),
+            (Answer::CasFailed, Stored::CasFailed),
+            (Answer::Refused { reason: "busy".into() }, Stored::Refused { reason: "busy".into() }),
+            (Answer::Unsupported, Stored::Unsupported),
+            (Answer::Abandoned, Stored::Value(Value::None)),
+        ] {
+            assert_eq!(digest(&answer), digest(&stored), "{answer:?}");
+        }
     }
 }

@@ -2,8 +2,7 @@
 
 use super::{Reader, Scope};
 use crate::design::Condition;
-use crate::intrinsic::Intrinsic;
-use crate::program::{Expr, Term};
+use crate::program::{Expr, Intrinsic, Term};
 use netsplit_text::SharedSort;
 
 /// Who runs a step.
@@ -29,7 +28,7 @@ impl Reader<'_> {
         match self.scope {
             Scope::Node | Scope::Request => Runner::Node,
             Scope::Invariant => Runner::Invariant,
-            Scope::Function => Runner::Function(self.program.functions.len()),
+            Scope::Function => Runner::Function(self.design.functions.len()),
         }
     }
     pub(super) fn note_step(&mut self, line: u16) {
@@ -64,7 +63,7 @@ impl Reader<'_> {
             found
         };
         let (at_nodes, in_invariants) = (called_by(Runner::Node), called_by(Runner::Invariant));
-        let mut runnable = vec![false; self.program.lines.len()];
+        let mut runnable = vec![false; self.design.lines.len()];
         for (line, runner) in &self.coverage.steps {
             runnable[usize::from(*line)] |= at_nodes.contains(runner) || !in_invariants.contains(runner);
         }
@@ -78,7 +77,7 @@ impl Reader<'_> {
 pub(crate) fn is_constant(expr: &Expr) -> bool {
     let is_leaf = |expr: &Expr| matches!(expr.term, Term::Value(_));
     match &expr.term {
-        Term::Call(number, _) => Intrinsic::of(*number) == Some(Intrinsic::Bug),
+        Term::Intrinsic(Intrinsic::Bug, _) => true,
         Term::Both(_, pair) => is_leaf(&pair.0) && is_leaf(&pair.1),
         _ => is_leaf(expr),
     }

@@ -37,9 +37,9 @@ impl<'a> Reader<'a> {
         }
         let declared = &self.declared;
         let all = |names: &[&str]| lasting_list(&names.iter().map(|name| lasting(name)).collect::<Vec<_>>());
-        self.program.disk.names = all(&declared.disk);
-        self.program.memory.names = all(&declared.memory);
-        self.program.ghosts.names = all(&declared.ghosts);
+        self.design.disk.names = all(&declared.disk);
+        self.design.memory.names = all(&declared.memory);
+        self.design.ghosts.names = all(&declared.ghosts);
     }
 
     /// Whether a declaration begins on a new line here.
@@ -118,9 +118,9 @@ impl<'a> Reader<'a> {
             self.is_role(role);
         }
         let Variables { first: all, .. } = match kind {
-            "disk" => &mut self.program.disk,
-            "memory" => &mut self.program.memory,
-            _ => &mut self.program.ghosts,
+            "disk" => &mut self.design.disk,
+            "memory" => &mut self.design.memory,
+            _ => &mut self.design.ghosts,
         };
         all.push(first);
         Ok(())
@@ -182,7 +182,7 @@ impl<'a> Reader<'a> {
             let name = self.name(("the name of a variable", "变量名"))?;
             match self.declared_variable(name) {
                 Some(variable @ (Variable::Disk(_) | Variable::Memory(_))) => {
-                    self.program.shown.push(Shown { name: lasting(name), variable });
+                    self.design.shown.push(Shown { name: lasting(name), variable });
                     self.shown_by.push(self.owner);
                 }
                 _ => {
@@ -208,7 +208,7 @@ impl<'a> Reader<'a> {
                 break;
             }
         }
-        self.program.levels.push(lasting_list(&kinds));
+        self.design.levels.push(lasting_list(&kinds));
         Ok(())
     }
 
@@ -247,7 +247,7 @@ impl<'a> Reader<'a> {
     /// The `on start` of the kind that is being read, or else of all nodes.
     fn start(&mut self) -> &mut Option<Handler> {
         let kind = self.owner.and_then(|kind| self.design.kinds.get_mut(usize::from(kind)));
-        kind.map_or(&mut self.program.start, |kind| &mut kind.start)
+        kind.map_or(&mut self.design.start, |kind| &mut kind.start)
     }
 
     fn handler(&mut self, from: u32) -> Read<()> {
@@ -269,7 +269,7 @@ impl<'a> Reader<'a> {
             self.line(from);
             self.tell(told!("the timer {name} of {{node}} runs out", "{{node}} 的定时器 {name} 到期"));
             let handler = self.body(from)?;
-            self.program.timers.push((lasting(name), handler));
+            self.design.timers.push((lasting(name), handler));
             return Ok(());
         }
         if self.took("request") {
@@ -290,7 +290,7 @@ impl<'a> Reader<'a> {
         self.line(from);
         self.tell(told!("{{node}} gets {name} from {{from}}", "{{node}} 收到 {{from}} 的 {name}"));
         let handler = self.body(from)?;
-        self.program.messages.push(Message { name: lasting(name), fields, handler });
+        self.design.messages.push(Message { name: lasting(name), fields, handler });
         Ok(())
     }
 
@@ -314,7 +314,7 @@ impl<'a> Reader<'a> {
         self.line(from);
         self.tell(told!("{{node}} is asked to {name}", "{{node}} 收到请求 {name}"));
         let handler = self.body(from)?;
-        self.program.requests.push(Message { name: lasting(name), fields, handler });
+        self.design.requests.push(Message { name: lasting(name), fields, handler });
         Ok(())
     }
 
@@ -326,8 +326,8 @@ impl<'a> Reader<'a> {
         self.parameters(name)?;
         self.needs = Needs::default();
         let handler = self.body(from)?;
-        self.program.functions_need_time |= self.needs.time;
-        self.program.functions.push(handler);
+        self.design.functions_need_time |= self.needs.time;
+        self.design.functions.push(handler);
         Ok(())
     }
 
@@ -336,7 +336,7 @@ impl<'a> Reader<'a> {
         self.at += 1;
         self.scope = Scope::Invariant;
         let name = lasting(self.name(("the invariant's name", "不变式名"))?);
-        if self.program.invariants.iter().any(|known| known.name == name) {
+        if self.design.invariants.iter().any(|known| known.name == name) {
             self.at -= 1;
             return Err(self.wrong(told!("`{name}` is there twice", "`{name}` 重复")));
         }
@@ -351,7 +351,7 @@ impl<'a> Reader<'a> {
         }
         self.needs = Needs { time: eventually, ..Needs::default() };
         let handler = self.body(from)?;
-        self.program.invariants.push(Invariant { name, statement, handler, needs: self.needs });
+        self.design.invariants.push(Invariant { name, statement, handler, needs: self.needs });
         Ok(())
     }
 

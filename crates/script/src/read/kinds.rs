@@ -1,4 +1,4 @@
-//! Parses kinds of nodes, decides which names each kind sees, and gives each kind its part of the program.
+//! Parses kinds of nodes, decides which names each kind sees, and gives each kind its part of the design.
 
 use super::declared::Owner;
 use super::{Read, Reader};
@@ -116,7 +116,7 @@ impl Reader<'_> {
     /// The design of a script that was read without a mistake.
     pub(super) fn finish(mut self) -> Design {
         self.settle_coverage();
-        let Reader { program, outline, mut design, shown_by, .. } = self;
+        let Reader { outline, mut design, shown_by, .. } = self;
         design.declares_kinds = !design.kinds.is_empty();
         for (number, kind) in (0..).zip(&mut design.kinds) {
             let has = |owner: &Owner| owner.is_none_or(|owner| owner == number);
@@ -125,21 +125,20 @@ impl Reader<'_> {
                 lasting_list(&names.collect::<Vec<_>>())
             };
             let numbers = |owners: &[Owner]| (0..).zip(owners).filter(|(_, it)| has(it)).map(|(at, _)| at).collect();
-            let shown = program.shown.iter().zip(&shown_by).filter(|(_, owner)| has(owner));
+            let shown = design.shown.iter().zip(&shown_by).filter(|(_, owner)| has(owner));
             kind.shown = shown.map(|(shown, _)| *shown).collect::<Vec<Shown>>();
-            kind.disk = names(program.disk.names, &outline.disk);
-            kind.memory = names(program.memory.names, &outline.memory);
+            kind.disk = names(design.disk.names, &outline.disk);
+            kind.memory = names(design.memory.names, &outline.memory);
             kind.messages = numbers(&outline.messages);
             kind.timers = numbers(&outline.timers);
             kind.requests = numbers(&outline.requests);
         }
-        design.compared_roles = crate::exam::compared_roles(&program.text);
-        design.program = Arc::new(program);
+        design.compared_roles = crate::exam::compared_roles(&design.text);
         if !design.declares_kinds {
-            design.kinds = Design::plain(design.program.clone()).kinds;
+            design.kinds = vec![design.only_kind()];
         }
         let starts: Vec<_> = design.kinds.iter().flat_map(|kind| &kind.start).collect();
-        design.measured = crate::measured::names(&design.program, &starts);
+        design.measured = crate::measured::names(&design, &starts);
         let inferred = crate::inference::node_parameters(&design);
         design.node_parameters.extend(inferred);
         design

@@ -27,7 +27,7 @@ use crate::design::{Design, PATIENCE};
 use crate::intern::lasting;
 use crate::mistake::Mistake;
 use crate::picture::Target;
-use crate::program::{Line, Needs, Program, Variable};
+use crate::program::{Line, Needs, Variable};
 use crate::token::{Kind, Token, tokens, with_line_feeds};
 use coverage::Coverage;
 use declared::{Outline, Owner};
@@ -53,8 +53,8 @@ type Read<T> = Result<T, Mistake>;
 ///
 /// # Errors
 /// The mistakes, in the order of the text.
-pub fn read(text: &str) -> Result<Program, Vec<Mistake>> {
-    parsed(&with_line_feeds(text)).map(|reader| reader.program)
+pub fn read(text: &str) -> Result<Design, Vec<Mistake>> {
+    parsed(&with_line_feeds(text)).map(Reader::finish)
 }
 
 /// So many designs are kept: a search starts thousands of runs of one script and its exam.
@@ -64,14 +64,14 @@ thread_local! {
     static RECENT: RefCell<Vec<Arc<Design>>> = const { RefCell::new(Vec::new()) };
 }
 
-/// Reads a script with all its declarations.
+/// As [`read`], but the latest designs are kept and shared.
 ///
 /// # Errors
 /// The mistakes, in the order of the text.
 pub fn design(text: &str) -> Result<Arc<Design>, Vec<Mistake>> {
     let text = &*with_line_feeds(text);
     RECENT.with_borrow_mut(|recent| {
-        let design = match recent.iter().position(|known| known.program.text == text) {
+        let design = match recent.iter().position(|known| known.text == text) {
             Some(at) => recent.remove(at),
             None => Arc::new(parsed(text)?.finish()),
         };
@@ -122,12 +122,11 @@ struct Reader<'a> {
     rows: Vec<u32>,
     declared: Declared<'a>,
     outline: Outline<'a>,
-    program: Program,
     design: Design,
     coverage: Coverage,
     /// The kind of node that is being read.
     owner: Owner,
-    /// The kind that each of the program's shown variables is shown by.
+    /// The kind that each of the design's shown variables is shown by.
     shown_by: Vec<Owner>,
     /// Where each bug names what it breaks.
     broken: Vec<Range<u32>>,
@@ -165,9 +164,8 @@ impl<'a> Reader<'a> {
             tokens: all.into_iter().filter(|token| token.kind != Kind::Comment).collect(),
             at: 0,
             declared: Declared::default(),
-            program: Program { text: text.to_owned(), ..Program::default() },
             outline: Outline::default(),
-            design: Design { answers_within: Some(PATIENCE), ..Design::default() },
+            design: Design { text: text.to_owned(), answers_within: Some(PATIENCE), ..Design::default() },
             coverage: Coverage::default(),
             owner: None,
             shown_by: Vec::new(),
@@ -291,7 +289,7 @@ impl<'a> Reader<'a> {
 
     /// The number of the line that something stands on.
     fn line(&mut self, at: u32) -> u16 {
-        let same_row = |line: &u16| self.program.lines[usize::from(*line)].row as usize == self.row(at);
+        let same_row = |line: &u16| self.design.lines[usize::from(*line)].row as usize == self.row(at);
         let line = self.shared_line.filter(same_row).unwrap_or_else(|| self.own_line(at));
         self.shared_line = Some(line);
         line
@@ -300,13 +298,13 @@ impl<'a> Reader<'a> {
     /// the whole row, and a later one what stands from its step to the end of the block.
     fn own_line(&mut self, at: u32) -> u16 {
         let row = self.row(at) as u32;
-        let text = match self.program.lines.last() {
+        let text = match self.design.lines.last() {
             Some(line) if line.row == row => self.rest_of_block(at),
             _ => self.text[self.rows[row as usize] as usize..].lines().next().unwrap_or(""),
         };
         let line = Line { row, block: self.head.clone(), text: text.trim().to_owned(), says: Bilingual::default() };
-        self.program.lines.push(line);
-        (self.program.lines.len() - 1) as u16
+        self.design.lines.push(line);
+        (self.design.lines.len() - 1) as u16
     }
     /// The text from a byte to the end of its block, or of its row.
     fn rest_of_block(&self, at: u32) -> &str {
@@ -329,7 +327,7 @@ impl<'a> Reader<'a> {
     }
     /// What is told when the latest line runs.
     fn tell(&mut self, says: Bilingual) {
-        if let Some(line) = self.program.lines.last_mut() {
+        if let Some(line) = self.design.lines.last_mut() {
             line.says = says;
         }
     }
@@ -358,8 +356,8 @@ impl<'a> Reader<'a> {
     }
     fn is_role(&mut self, name: &str) -> &'static str {
         let role = lasting(name);
-        if !self.program.roles.contains(&role) {
-            self.program.roles.push(role);
+        if !self.design.roles.contains(&role) {
+            self.design.roles.push(role);
         }
         role
     }

@@ -1,9 +1,8 @@
 //! Resolves the names of variables and functions.
 
 use super::{DURABLE, Read, Reader, Scope};
-use crate::intrinsic::{Intrinsic, numbered};
 use crate::mistake::{Mistake, only_invariants_see_messages};
-use crate::program::{Built, Expr, Term, Variable};
+use crate::program::{Built, Expr, Intrinsic, Term, Variable, numbered};
 use crate::value::Value;
 use netsplit_sim::told;
 

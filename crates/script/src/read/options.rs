@@ -2,11 +2,10 @@
 
 use super::expressions::{number, unescaped};
 use super::{Read, Reader};
-use crate::design::{Bug, CAUSAL_CONVERGENCE, PATIENCE, Setting};
+use crate::design::{Bug, PATIENCE, Setting};
 use crate::intern::{lasting, translated};
-use crate::intrinsic::{Intrinsic, numbered};
 use crate::mistake::Mistake;
-use crate::program::Term;
+use crate::program::{Intrinsic, Term, numbered};
 use crate::token::Kind;
 use crate::value::Value;
 use netsplit_sim::{Span, told};
@@ -89,7 +88,7 @@ impl Reader<'_> {
     /// Checks what the bugs break, once all invariants are known.
     pub(super) fn settle_bugs(&mut self) {
         let promises: Vec<String> = self.design.promises.iter().map(|name| name.replace('-', "_")).collect();
-        let own: Vec<&str> = self.program.invariants.iter().map(|invariant| invariant.name).collect();
+        let own: Vec<&str> = self.design.invariants.iter().map(|invariant| invariant.name).collect();
         let known: Vec<&str> = own.iter().copied().chain(BUILT_IN).chain(promises.iter().map(String::as_str)).collect();
         for (number, span) in self.broken.iter().enumerate() {
             let breaks = self.design.bugs[number].breaks;
@@ -153,14 +152,10 @@ impl Reader<'_> {
         if matches!(self.next(), "no" | "answers") {
             return self.promise_of_answers(from);
         }
-        let span = self.span();
         let model = self.name(("a consistency model, such as `linearizable`", "一致性模型，例如 `linearizable`"))?;
         let model = hyphenated(model);
         if !self.design.promises.contains(&model) {
             self.design.promises.push(model);
-        }
-        if model != CAUSAL_CONVERGENCE {
-            self.program.promise = Some((model, span));
         }
         Ok(())
     }

@@ -1,10 +1,9 @@
 //! Parses a script's `picture` block with its `draw` steps, and its `moments` block with its `mark` steps.
 
 use super::{Read, Reader, Scope};
-use crate::intrinsic::{Intrinsic, numbered};
 use crate::mistake::Mistake;
 use crate::picture::{Target, pictures};
-use crate::program::{Deed, Expr, Handler};
+use crate::program::{Deed, Expr, Handler, Intrinsic, numbered};
 use netsplit_sim::told;
 
 impl Reader<'_> {

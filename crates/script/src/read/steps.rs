@@ -3,9 +3,8 @@
 use super::expressions::is_value;
 use super::habits::no_methods;
 use super::{Read, Reader, Scope};
-use crate::intrinsic::{Intrinsic, numbered};
 use crate::mistake::Mistake;
-use crate::program::{Block, Deed, Expr, Known, Place, Step, Term, Variable};
+use crate::program::{Block, Deed, Expr, Intrinsic, Known, Place, Step, Term, Variable, numbered};
 use crate::token::Kind;
 use crate::value::Value;
 use netsplit_sim::told;
@@ -343,10 +342,8 @@ impl Reader<'_> {
 
 /// In TLA+ a condition is a whole invariant. Here it would always hold.
 fn refuse_unused_quantifier(term: &Term, span: Range<u32>) -> Read<()> {
-    let is_quantifier =
-        |number| matches!(Intrinsic::of(number), Some(Intrinsic::All | Intrinsic::Any | Intrinsic::Count));
     match term {
-        Term::Call(number, _) if is_quantifier(*number) => {
+        Term::Intrinsic(which, _) if which.is_quantifier() => {
             let what = told!(
                 "nothing uses this result. In an invariant, write `if not CONDITION {{ fail TEXT }}`",
                 "此结果未被使用。在不变式中请写 `if not 条件 {{ fail 文本 }}`"

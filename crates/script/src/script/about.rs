@@ -66,15 +66,14 @@ static KNOWN: Mutex<BTreeMap<(String, String), &'static About>> = Mutex::new(BTr
 
 /// What a script says about itself, with the invariants of its exam.
 pub fn of(design: &Design, exam: Option<&Design>) -> &'static About {
-    let texts = (design.program.text.clone(), exam.map_or(String::new(), |exam| exam.program.text.clone()));
+    let texts = (design.text.clone(), exam.map_or(String::new(), |exam| exam.text.clone()));
     let mut known = KNOWN.lock().unwrap_or_else(|poisoned| poisoned.into_inner());
     known.entry(texts).or_insert_with(|| Box::leak(Box::new(described(design, exam))))
 }
 
 fn described(design: &Design, exam: Option<&Design>) -> About {
-    let program = &design.program;
-    let own = program.invariants.iter().chain(exam.iter().flat_map(|exam| &exam.program.invariants));
-    let answers = exam.is_some() || design.answers_within.is_some() && !program.requests.is_empty();
+    let own = design.invariants.iter().chain(exam.iter().flat_map(|exam| &exam.invariants));
+    let answers = exam.is_some() || design.answers_within.is_some() && !design.requests.is_empty();
     let every_request = if exam.is_some() || design.states_answers { EVERY_REQUEST } else { UNLESS_CRASHED };
     let usual = [Some(NO_MISTAKE), Some(BOUNDED), answers.then_some(every_request)];
     let invariants = usual.into_iter().flatten().chain(own.map(|invariant| Invariant {
@@ -95,8 +94,8 @@ fn described(design: &Design, exam: Option<&Design>) -> About {
     };
     let measure = |name| Measure { name, word: words(name, name), unit: words("", "") };
     let kinds = design.kinds.iter().map(|kind| if kind.name == NODE { ROLE } else { role(&kind.name) });
-    let asked_for = exam.iter().flat_map(|exam| &exam.compared_roles).filter(|name| !program.roles.contains(name));
-    let roles = program.roles.iter().chain(asked_for).filter(|name| design.kinds().all(|kind| kind != **name));
+    let asked_for = exam.iter().flat_map(|exam| &exam.compared_roles).filter(|name| !design.roles.contains(name));
+    let roles = design.roles.iter().chain(asked_for).filter(|name| design.kinds().all(|kind| kind != **name));
     let parts = design.kinds.iter().map(|it| Part {
         name: it.name,
         prefix: it.prefix,
@@ -106,7 +105,7 @@ fn described(design: &Design, exam: Option<&Design>) -> About {
     });
     // Clients know a request by the exam's names, even while the script has no handler for it.
     let declared = exam.iter().flat_map(|exam| &exam.exam_requests).map(|it| (it.name, it.fields));
-    let all: Vec<_> = declared.chain(program.requests.iter().map(|it| (it.name, it.fields))).collect();
+    let all: Vec<_> = declared.chain(design.requests.iter().map(|it| (it.name, it.fields))).collect();
     let requests = all.iter().enumerate().filter(|(at, it)| all[..*at].iter().all(|earlier| earlier.0 != it.0));
     let deadlines =
         design.eventually.iter().chain(exam.iter().flat_map(|exam| &exam.eventually)).map(|(_, within)| *within);
@@ -122,7 +121,7 @@ fn described(design: &Design, exam: Option<&Design>) -> About {
         settles: ABOUT.settles.max(deadline.scale(2, 1)),
         roles: lasting_slice(kinds.chain(roles.map(role))),
         invariants: lasting_slice(invariants),
-        lines: lasting_slice(program.lines.iter().map(line)),
+        lines: lasting_slice(design.lines.iter().map(line)),
         ops: lasting_slice(requests.map(|(_, (name, fields))| op(name, fields, design, exam))),
         measures: lasting_slice(design.measured.iter().copied().map(measure)),
         scenarios: &[],

@@ -98,11 +98,11 @@ impl<'a> Sight<'a> {
     /// Runs a block, and gives each mark to `add`. Returns its mistake in words.
     fn run(self, target: Target, handler: &Handler, add: AddMark) -> Option<Bilingual> {
         let Sight { world, deployment, latest, sent } = self;
-        let program = &deployment.design.program;
+        let design = &deployment.design;
         let mut drawing = Drawing { world, deployment, latest, sent, target, add, marks: 0 };
-        let done = Machine::new(program, State::default(), &mut drawing).naming(&deployment.names).run(handler, []);
+        let done = Machine::new(design, State::default(), &mut drawing).naming(&deployment.names).run(handler, []);
         let mistake = done.err()?;
-        let ((line, _), what) = (mistake.place(&program.text), &mistake.what);
+        let ((line, _), what) = (mistake.place(&design.text), &mistake.what);
         Some(told!([what], "Line {line} of the script: {what}", "脚本第 {line} 行：{what}"))
     }
 }
@@ -243,7 +243,7 @@ mod tests {
     fn a_picture_changes_no_hash_and_no_line() {
         let hash = |script: String| start(script).run(50).world().hash();
         assert_eq!(hash(format!("{GRID}{COUNTER}")), hash(COUNTER.to_owned()));
-        let lines = |script: &str| design(script).unwrap().program.lines.len();
+        let lines = |script: &str| design(script).unwrap().lines.len();
         assert_eq!(lines(&format!("{GRID}{COUNTER}")), lines(COUNTER));
         let marked = format!("moments {{ mark major(nodes[0], nodes[0].count) }}\n{COUNTER}");
         assert_eq!((lines(&marked), hash(marked.clone())), (lines(COUNTER), hash(COUNTER.to_owned())));

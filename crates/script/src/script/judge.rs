@@ -13,7 +13,7 @@ use crate::design::{Design, PATIENCE};
 use crate::machine::{Machine, State};
 use crate::node::{Deployment, parts};
 use crate::program::Variable;
-use crate::{Mistake, Program, Script, ScriptNode, Value};
+use crate::{Mistake, Script, ScriptNode, Value};
 use netsplit_common::any::AnyRecording;
 use netsplit_common::shared::answers::{Answers, EVERY_REQUEST};
 use netsplit_common::shared::calm::Healed;
@@ -149,14 +149,13 @@ impl Judge {
         let deployment = self.deployment.insert(view.deployment.clone());
         self.deadline = deployment.design.answers_within.map(Deadline::new);
         for design in std::iter::once(&deployment.design).chain(&deployment.exam) {
-            let program = &design.program;
-            let mut ghosts = vec![Value::None; program.ghosts.names.len()];
+            let mut ghosts = vec![Value::None; design.ghosts.names.len()];
             let mut observer = Observer::new(scene, deployment, &self.disks, Span::ZERO);
             let state = State { ghosts: &mut ghosts, ..State::default() };
             // What goes wrong here goes wrong again when an invariant needs it.
-            let _mistake = Machine::new(program, state, &mut observer).begin(Variable::Ghost, &program.ghosts.first);
-            let timeless: Option<Vec<_>> = self.is_timeless.then(|| program.timeless().collect());
-            let checks = program.invariants.iter().map(|invariant| {
+            let _mistake = Machine::new(design, state, &mut observer).begin(Variable::Ghost, &design.ghosts.first);
+            let timeless: Option<Vec<_>> = self.is_timeless.then(|| design.timeless().collect());
+            let checks = design.invariants.iter().map(|invariant| {
                 let within = design.eventually.iter().find(|(name, _)| *name == invariant.name);
                 let is_left_out = timeless.as_ref().is_some_and(|names| !names.contains(&invariant.name));
                 let is_with_majority = design.with_majority.contains(&invariant.name);
@@ -176,7 +175,7 @@ impl Judge {
         let Some(node) = scene.node else { return Ok(()) };
         let Some(view) = scene.world.view(node) else { return Ok(()) };
         let Some(mistake) = view.mistake() else { return Ok(()) };
-        let mistake = RunMistake::new(scene, node, view.program(), mistake);
+        let mistake = RunMistake::new(scene, node, view.design(), mistake);
         let violation = mistake.violation();
         self.mistake.get_or_insert(Arc::new(mistake));
         Err(violation)
@@ -205,8 +204,7 @@ impl Judge {
         let calm = works_since.map_or(Span::ZERO, |since| now.since(since));
         let majority_works_since = self.majority.as_mut().and_then(|majority| majority.after(scene));
         for Observed { design, ghosts, checks } in &mut self.observers {
-            let program = &design.program;
-            for (invariant, check) in program.invariants.iter().zip(checks) {
+            for (invariant, check) in design.invariants.iter().zip(checks) {
                 if check.is_left_out || self.reported.has(invariant.name) {
                     continue;
                 }
@@ -238,14 +236,14 @@ impl Judge {
                         }
                     }
                     Outcome::Fails(violation, kinds, read, failure) => {
-                        let has_requests = !program.requests.is_empty();
+                        let has_requests = !design.requests.is_empty();
                         if check.deadline.as_mut().is_none_or(|deadline| deadline.fails(scene, healed, has_requests)) {
                             self.failed.push(Arc::new(Reads::of(scene, design, invariant, read, failure, kinds)));
                             found.push(Err(violation));
                         }
                     }
                     Outcome::Mistaken(mistake) => {
-                        let mistake = RunMistake::new(scene, scene.node.unwrap_or(NodeId(0)), program, &mistake);
+                        let mistake = RunMistake::new(scene, scene.node.unwrap_or(NodeId(0)), design, &mistake);
                         found.push(Err(mistake.violation()));
                         self.mistake.get_or_insert(Arc::new(mistake));
                     }
@@ -272,7 +270,7 @@ impl Judge {
         let calm = works_since.map_or(Span::ZERO, |since| scene.world.now().since(since));
         let observer = || Observer::new(scene, deployment, &self.disks, calm).with_steady(steady);
         if let Err(mistake) = self.sightings.after(scene, design, &observer, ghosts, &mut self.usage) {
-            let mistake = RunMistake::new(scene, scene.node.unwrap_or(NodeId(0)), &design.program, &mistake);
+            let mistake = RunMistake::new(scene, scene.node.unwrap_or(NodeId(0)), design, &mistake);
             found.push(Err(mistake.violation()));
             self.mistake.get_or_insert(Arc::new(mistake));
         }
@@ -280,9 +278,9 @@ impl Judge {
 
     /// A ghost variable of the script or exam that has an invariant.
     pub(super) fn ghost(&self, invariant: &str, name: &str) -> Option<&Value> {
-        let has_it = |it: &&Observed| it.design.program.invariants.iter().any(|known| known.name == invariant);
+        let has_it = |it: &&Observed| it.design.invariants.iter().any(|known| known.name == invariant);
         let Observed { design, ghosts, .. } = self.observers.iter().rfind(has_it)?;
-        ghosts.get(design.program.ghosts.names.iter().position(|known| *known == name)?)
+        ghosts.get(design.ghosts.names.iter().position(|known| *known == name)?)
     }
 
     /// The names of the variables whose course is kept.
@@ -312,7 +310,7 @@ pub fn timed_checks(recording: &dyn AnyRecording, end: Time) -> Vec<(&'static st
     };
     let mut all = vec![(EVERY_REQUEST.name, &judge.deadline)];
     for Observed { design, checks, .. } in &judge.observers {
-        all.extend(design.program.invariants.iter().zip(checks).map(|(it, check)| (it.name, &check.deadline)));
+        all.extend(design.invariants.iter().zip(checks).map(|(it, check)| (it.name, &check.deadline)));
     }
     all.retain(|(name, _)| !judge.reported.has(name));
     all.into_iter().filter_map(|(name, deadline)| Some((name, deadline.as_ref()?.at_end(end)))).collect()
@@ -342,9 +340,9 @@ pub struct RunMistake {
 }
 
 impl RunMistake {
-    fn new(scene: &Scene<Script>, node: NodeId, program: &Program, mistake: &Mistake) -> RunMistake {
-        let (line, _) = mistake.place(&program.text);
-        let in_exam = |node: &ScriptNode| node.exam().is_some_and(|exam| std::ptr::eq(&**exam, program));
+    fn new(scene: &Scene<Script>, node: NodeId, design: &Design, mistake: &Mistake) -> RunMistake {
+        let (line, _) = mistake.place(&design.text);
+        let in_exam = |node: &ScriptNode| node.exam().is_some_and(|exam| std::ptr::eq(&**exam, design));
         let is_in_exam = scene.world.ids().find_map(|node| scene.world.view(node)).is_some_and(in_exam);
         RunMistake { node, event: scene.event, line: line as u32, is_in_exam, what: mistake.what.clone() }
     }
@@ -366,11 +364,7 @@ pub fn mistake(recording: &dyn AnyRecording) -> Option<&RunMistake> {
     if judge.reported.has(NO_MISTAKES) { judge.mistake.as_deref() } else { None }
 }
 
-/// The line of the script, from 1, at which a node made a mistake, and what is wrong there, in English. Nothing for other
-/// violations.
-pub fn line_of_mistake(violation: &Violation) -> Option<(u32, &str)> {
-    // A released violation has only its sentence. Our own code asks `mistake`.
-    let evidence = violation.evidence.first().filter(|_| violation.invariant == NO_MISTAKES)?;
-    let (line, what) = evidence.text.strip_prefix("line ")?.split_once(" of the script: ")?;
-    Some((line.parse().ok()?, what))
+/// How the conditions of a script's invariants have come out, if this is the monitor of a script.
+pub fn invariant_outcomes(monitor: &dyn std::any::Any) -> Option<&crate::InvariantOutcomes> {
+    Some(&monitor.downcast_ref::<Judge>()?.deployment.as_ref()?.outcomes)
 }

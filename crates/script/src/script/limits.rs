@@ -132,6 +132,7 @@ impl Usage {
         for operation in history.answered_in(event) {
             self.answered += match &operation.answer {
                 Some((.., Answer::Value(value))) => parts(slice::from_ref(value)),
+                Some((.., Answer::Abandoned)) => 1,
                 Some((.., Answer::Refused { reason })) => reason.len() as u64 / 16,
                 _ => 0,
             };
@@ -188,6 +189,7 @@ pub(super) fn size_of_world(world: &World<Script>) -> Size {
         match effect {
             Effect::Send(_, letter) => size.add(&letter.values),
             Effect::Reply(_, Answer::Value(value)) => size.add(slice::from_ref(value)),
+            Effect::Reply(_, Answer::Abandoned) => size.add(&[crate::Value::None]),
             Effect::Reply(_, Answer::Refused { reason }) => size.bytes += reason.len() as u64,
             _ => {}
         }

@@ -21,8 +21,10 @@ mod tests;
 pub use crate::{Design, PRINTED, Script, Setting, SourceLine, design, systems};
 pub use about::ABOUT;
 pub use drawing::{logs, moments};
-pub use judge::{Judge, line_of_mistake};
-pub use judge::{NO_MISTAKES, RunMistake, has_exceeded_event_limit, is_recovering, mistake, seen, timed_checks};
+pub use judge::{
+    Judge, NO_MISTAKES, RunMistake, has_exceeded_event_limit, invariant_outcomes, is_recovering, mistake, seen,
+    timed_checks,
+};
 pub use liveness::{Timed, Uncounted};
 pub use reads::{EvidenceKind, Reads, ghost, line_prints, lines_that_set, reads, running_design};
 pub use settings::review;
@@ -30,7 +32,7 @@ pub use settings::{PROTOCOL, answers_within};
 pub use sightings::sometimes;
 
 use crate::design::CAUSAL_CONVERGENCE;
-use crate::node::{Deployed, Deployment};
+use crate::node::{Deployment, ScriptNode};
 use crate::{Mistake, Value};
 use netsplit_common::about::{About, Bugs, words};
 use netsplit_common::any::AnyProtocol;
@@ -77,9 +79,14 @@ fn level(design: &Design) -> Option<Level> {
 }
 
 /// What a script can promise of transactions, by the names that the checker has for it.
-pub const ISOLATIONS: [&str; 3] = ["snapshot-isolation", "serializable", "strict-serializable"];
-/// The checker's other isolation levels. The list above is released with its length.
-const OTHER_ISOLATIONS: [&str; 3] = ["read-uncommitted", "read-committed", "strong-session-serializable"];
+const ISOLATIONS: [&str; 6] = [
+    "snapshot-isolation",
+    "serializable",
+    "strict-serializable",
+    "read-uncommitted",
+    "read-committed",
+    "strong-session-serializable",
+];
 
 impl Config {
     fn deployment(&self, bugs: Bugs, cast: &Cast) -> Result<Deployment, Impossible> {
@@ -112,7 +119,7 @@ impl Config {
         }
         for (setting, design) in std::iter::once(("script", &script)).chain(exam.iter().map(|exam| ("exam", exam))) {
             let known = Level::ALL.iter().map(|level| level.name()).chain([CAUSAL_CONVERGENCE]);
-            let known = known.chain(ISOLATIONS).chain(OTHER_ISOLATIONS);
+            let known = known.chain(ISOLATIONS);
             if let Some(name) = design.promises.iter().find(|name| known.clone().all(|it| it != **name)) {
                 let known: Vec<_> = known.map(|name| name.replace('-', "_")).collect();
                 let words = words(
@@ -144,13 +151,13 @@ impl Entry for Script {
 
     fn processes(config: &Config, bugs: Bugs, cast: &Cast) -> Result<Vec<Rc<dyn Node<Script>>>, Impossible> {
         let deployment = config.deployment(bugs, cast)?;
-        let seats = vec![Seat::<Self, Deployed>::new as fn(_) -> _; deployment.design.kinds.len()];
+        let seats = vec![Seat::<Self, ScriptNode>::new as fn(_) -> _; deployment.design.kinds.len()];
         cast.seats(Self::ABOUT, &Arc::new(deployment), &seats)
     }
 
     fn timeless(config: &Config) -> Vec<&'static str> {
         let Ok((script, exam)) = config.designs() else { return Vec::new() };
-        let own = [&*script].into_iter().chain(exam.as_deref()).flat_map(|design| design.program.timeless());
+        let own = [&*script].into_iter().chain(exam.as_deref()).flat_map(|design| design.timeless());
         std::iter::once(judge::NO_MISTAKES).chain(own).collect()
     }
 
@@ -189,37 +196,7 @@ impl Entry for Script {
     }
 }
 
-/// Whether a script has a `picture logs`.
-pub fn draws_logs(design: &crate::Design) -> bool {
-    matches!(design.picture, Some((crate::picture::Target::Logs, _)))
-}
-
-/// Whether a script has a `moments` block.
-pub fn has_moments(design: &crate::Design) -> bool {
-    design.moments.is_some()
-}
-
-/// Whether a script has an `eventually` that says `with majority`.
-pub fn checks_progress_with_majority(design: &crate::Design) -> bool {
-    !design.with_majority.is_empty()
-}
-
-/// Whether a script declares the invariant of this name with `eventually`.
-pub fn is_progress_check(design: &crate::Design, invariant: &str) -> bool {
-    design.eventually.iter().any(|(name, _)| *name == invariant)
-}
-
 /// Whether a script or an exam says `promise causal_convergence`.
 pub fn promises_causal_convergence(design: &crate::Design) -> bool {
     design.promises.contains(&crate::design::CAUSAL_CONVERGENCE)
-}
-
-/// The names of the consistency models and isolation levels that a script or an exam promises.
-pub fn promises(design: &crate::Design) -> &[&'static str] {
-    &design.promises
-}
-
-/// How the conditions of a script's invariants have come out, if this is the monitor of a script.
-pub fn invariant_outcomes(monitor: &dyn std::any::Any) -> Option<&crate::InvariantOutcomes> {
-    Some(&monitor.downcast_ref::<Judge>()?.deployment.as_ref()?.outcomes)
 }

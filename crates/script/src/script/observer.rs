@@ -71,7 +71,7 @@ impl<'a, 's> Observer<'a, 's> {
         let state = State { ghosts, ..State::default() };
         let names = &self.deployment.names;
         self.outcomes = std::ptr::eq(design, &*self.deployment.design).then_some(&self.deployment.outcomes);
-        let mut machine = Machine::new(&design.program, state, &mut self).naming(names);
+        let mut machine = Machine::new(design, state, &mut self).naming(names);
         // An `eventually` fails at many events before it is violated.
         machine.finds_items = is_safety;
         let done = machine.run(&invariant.handler, []);
@@ -111,7 +111,7 @@ impl<'a, 's> Observer<'a, 's> {
     ) -> Result<(bool, Inputs), Box<Mistake>> {
         let Deployment { design, names, .. } = self.deployment;
         let state = State { ghosts, ..State::default() };
-        let mut machine = Machine::new(&design.program, state, &mut self).naming(names);
+        let mut machine = Machine::new(design, state, &mut self).naming(names);
         let is_true = machine.test(&sometimes.condition, sometimes.places);
         *cost += machine.cost();
         cost.steps += self.running.get().map_or(0, |_| self.scene.world.size() as u64);
@@ -157,7 +157,7 @@ fn lost_write(node: NodeId, crash: EventId, name: &str) -> Evidence {
 /// An answer as the script gave it.
 fn said(answer: &Answer) -> Value {
     match answer {
-        _ if answer.is_abandoned() => Value::text(crate::node::ABANDONED),
+        Answer::Abandoned => Value::text(crate::node::ABANDONED),
         Answer::Ok => Value::Bool(true),
         Answer::Value(value) => value.clone(),
         Answer::CasFailed => Value::Bool(false),

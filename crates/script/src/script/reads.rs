@@ -44,11 +44,11 @@ impl Reads {
         evidence: Vec<EvidenceKind>,
     ) -> Reads {
         let variable = |(node, place, value)| Some((node, scene.world.view(node)?.name_at(place)?, value));
-        let lines = design.program.lines.get(usize::from(invariant.handler.line)..).unwrap_or_default();
+        let lines = design.lines.get(usize::from(invariant.handler.line)..).unwrap_or_default();
         let own = || lines.iter().take_while(|line| line.block == lines[0].block);
         let is_named =
             |name: &str| own().any(|line| crate::token::tokens(&line.text).iter().any(|it| it.of(&line.text) == name));
-        let ghosts = design.program.ghosts.names.iter().copied().zip(failure.ghosts);
+        let ghosts = design.ghosts.names.iter().copied().zip(failure.ghosts);
         let is_tested = |name: &str| failure.items.iter().any(|item| item.node.is_none() && item.variable == name);
         Reads {
             invariant: invariant.name,
@@ -82,17 +82,17 @@ pub fn line_prints(design: &Design, line: u16) -> bool {
     design.printing.contains(&line)
 }
 
-/// The lines that set a variable of a kind of node, or a part of it, as indices of the program's lines.
+/// The lines that set a variable of a kind of node, or a part of it, as indices of the design's lines.
 pub fn lines_that_set(design: &Design, kind: usize, name: &str) -> Vec<u16> {
-    let (program, mut lines) = (&design.program, Vec::new());
+    let mut lines = Vec::new();
     let Some(kind) = design.kinds.get(kind) else { return lines };
     let place = |names: &[&str]| names.iter().position(|known| *known == name).map(|at| at as u16);
     let Some(variable) = place(kind.disk).map(Variable::Disk).or(place(kind.memory).map(Variable::Memory)) else {
         return lines;
     };
-    let handlers = program.messages.iter().chain(&program.requests).map(|it| &it.handler);
-    let handlers = handlers.chain(program.timers.iter().map(|(_, handler)| handler)).chain(&program.functions);
-    handlers.chain(&program.start).chain(&kind.start).for_each(|it| collect(&it.body, variable, &mut lines));
+    let handlers = design.messages.iter().chain(&design.requests).map(|it| &it.handler);
+    let handlers = handlers.chain(design.timers.iter().map(|(_, handler)| handler)).chain(&design.functions);
+    handlers.chain(&design.start).chain(&kind.start).for_each(|it| collect(&it.body, variable, &mut lines));
     lines.sort_unstable();
     lines.dedup();
     lines

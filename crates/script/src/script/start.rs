@@ -1,7 +1,7 @@
 //! The start of a script: a column for each `disk` variable, whose cells hold values as a script writes them.
 
 use super::{Config, Script};
-use crate::node::{Deployed, Deployment};
+use crate::node::{Deployment, ScriptNode};
 use crate::program::Term;
 use crate::read::constant;
 use crate::{Design, Disk, Value};
@@ -41,7 +41,7 @@ fn processes(config: &Config, bugs: Bugs, cast: &Cast, given: &Given) -> Result<
     let deployment = Arc::new(config.deployment(bugs, cast)?);
     let mut nodes = Vec::new();
     for node in (0..deployment.size()).map(NodeId) {
-        nodes.push(Seat::<Script, Deployed>::with_disk(deployment.clone(), disk(&deployment, node, given)?));
+        nodes.push(Seat::<Script, ScriptNode>::with_disk(deployment.clone(), disk(&deployment, node, given)?));
     }
     Ok(nodes)
 }
@@ -58,7 +58,7 @@ fn disk(deployment: &Deployment, node: NodeId, given: &Given) -> Result<Disk, Wr
 
 /// The expression that gives a variable its first value.
 fn first(design: &Design, place: usize) -> Option<&Term> {
-    design.program.disk.first.get(place).map(|expr| &expr.term)
+    design.disk.first.get(place).map(|expr| &expr.term)
 }
 
 /// A value of another type than the first one would stop the node with a mistake, far from its cause.

@@ -6,7 +6,8 @@
 //!
 //! Routine has weight 1, an arrival 2 or 3, and a decision up to 8. A line that sets `role` has 7 unless it is listed.
 
-use crate::program::{Handler, Program};
+use crate::design::Design;
+use crate::program::Handler;
 use netsplit_common::about::{Line, Words, words};
 
 /// What is told when a line of a script runs.
@@ -25,27 +26,27 @@ pub(super) const fn say(fragment: &'static str, weight: u8, en: &'static str, zh
 
 impl Sentence {
     /// The number of its line. `if … { role = … }` is two lines, and the later one is the assignment.
-    fn line(&self, program: &Program) -> usize {
-        let found = program.lines.iter().rposition(|line| line.text.contains(self.fragment));
+    fn line(&self, design: &Design) -> usize {
+        let found = design.lines.iter().rposition(|line| line.text.contains(self.fragment));
         let found = found.unwrap_or_else(|| panic!("no line of the script has `{}`", self.fragment));
-        handlers(program).find(|handler| usize::from(handler.line) == found).map_or(found, first_step)
+        handlers(design).find(|handler| usize::from(handler.line) == found).map_or(found, first_step)
     }
 }
 
 /// The lines of a script, with the sentences in their places.
-pub(super) fn narrated(lines: &[Line], program: &Program, sentences: &[Sentence]) -> Vec<Line> {
+pub(super) fn narrated(lines: &[Line], design: &Design, sentences: &[Sentence]) -> Vec<Line> {
     let mut lines: Vec<_> = lines.iter().map(|line| Line { ..*line }).collect();
     for sentence in sentences {
-        let line = &mut lines[sentence.line(program)];
+        let line = &mut lines[sentence.line(design)];
         (line.say, line.weight) = (sentence.say, sentence.weight);
     }
     lines
 }
 
 /// The handlers of messages and timers.
-fn handlers(program: &Program) -> impl Iterator<Item = &Handler> {
-    let timers = program.timers.iter().map(|(_, handler)| handler);
-    program.messages.iter().map(|message| &message.handler).chain(timers)
+fn handlers(design: &Design) -> impl Iterator<Item = &Handler> {
+    let timers = design.timers.iter().map(|(_, handler)| handler);
+    design.messages.iter().map(|message| &message.handler).chain(timers)
 }
 
 /// A trace records steps, not heads. So an empty handler is never told.
@@ -62,15 +63,15 @@ mod tests {
     #[test]
     fn each_sentence_has_one_line_and_each_handler_has_a_sentence() {
         for system in SYSTEMS {
-            let (name, program) = (system.name, crate::read(system.script).expect("it reads"));
+            let (name, design) = (system.name, crate::read(system.script).expect("it reads"));
             let mut told = BTreeSet::new();
             for sentence in system.sentences {
                 let fragment = sentence.fragment;
                 assert_eq!(system.script.lines().filter(|row| row.contains(fragment)).count(), 1, "{name}: {fragment}");
-                assert!(told.insert(sentence.line(&program)), "{name}: the line of `{fragment}` has two sentences");
+                assert!(told.insert(sentence.line(&design)), "{name}: the line of `{fragment}` has two sentences");
             }
-            for line in handlers(&program).map(first_step) {
-                assert!(told.contains(&line), "{name}: `{}` has no sentence", program.lines[line].block);
+            for line in handlers(&design).map(first_step) {
+                assert!(told.contains(&line), "{name}: `{}` has no sentence", design.lines[line].block);
             }
         }
     }

@@ -1,8 +1,7 @@
 //! Gives each expression its group.
 
 use super::{Analysis, Group, Item, Name, Use};
-use crate::intrinsic::Intrinsic;
-use crate::program::{Built, Expr, Known, Message, Operator, Term};
+use crate::program::{Built, Expr, Intrinsic, Known, Message, Operator, Term};
 use crate::value::Value;
 
 impl Analysis<'_> {
@@ -137,13 +136,11 @@ impl Analysis<'_> {
                 self.sum(of, of)
             }
             Term::Built(built, given) => self.built(*built, given),
-            Term::Call(number, given) => match Intrinsic::of(*number) {
-                Some(intrinsic) => self.intrinsic(intrinsic, given),
-                None => {
-                    let given = given.iter().map(|it| self.expression(it)).collect();
-                    self.call(usize::from(*number), given)
-                }
-            },
+            Term::Intrinsic(intrinsic, given) => self.intrinsic(*intrinsic, given),
+            Term::Call(number, given) => {
+                let given = given.iter().map(|it| self.expression(it)).collect();
+                self.call(usize::from(*number), given)
+            }
         }
     }
 
@@ -201,7 +198,7 @@ impl Analysis<'_> {
             (Intrinsic::Members, _) => self.term(&Term::Known(Known::Nodes)),
             (Intrinsic::First, _) => self.node(),
             (Intrinsic::Sent, [message]) => {
-                let Message { name, fields, .. } = self.design.program.messages[number(message)];
+                let Message { name, fields, .. } = self.design.messages[number(message)];
                 let sent = self.add(Group { is_map: true, ..Group::default() });
                 let own = [("name", self.computed()), ("from", self.node()), ("to", self.node())];
                 let carried: Vec<usize> =
@@ -244,7 +241,7 @@ impl Analysis<'_> {
                 if intrinsic == Intrinsic::Count { self.computed() } else { self.truth() }
             }
             (Intrinsic::StartTimer | Intrinsic::StopTimer, [timer, arguments, times @ ..]) => {
-                let timer = self.named(Name::Timer(self.design.program.timers[number(timer)].0));
+                let timer = self.named(Name::Timer(self.design.timers[number(timer)].0));
                 let arguments = self.expression(arguments);
                 self.used(times, Use::Computation);
                 self.unite(timer, arguments)

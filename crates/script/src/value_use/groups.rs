@@ -146,8 +146,8 @@ impl Analysis<'_> {
         match &literal {
             Some(Value::Text(name)) if is_node => {
                 let name = name.strip_prefix(DURABLE).unwrap_or(name);
-                let program = &self.design.program;
-                if let Some(known) = program.disk.names.iter().chain(program.memory.names).find(|it| **it == name) {
+                let design = self.design;
+                if let Some(known) = design.disk.names.iter().chain(design.memory.names).find(|it| **it == name) {
                     let variable = self.named(Name::Variable(known));
                     self.unite(variable, value);
                 }

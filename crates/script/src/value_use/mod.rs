@@ -55,7 +55,7 @@ pub fn value_uses(design: &Design) -> Vec<ValueUse> {
     analysis.script();
     analysis.solve();
     let mut uses = Vec::new();
-    for Message { name: request, fields, .. } in &design.program.requests {
+    for Message { name: request, fields, .. } in &design.requests {
         for name in *fields {
             let group = analysis.named(Name::Parameter(request, name));
             let group = analysis.root(group);

@@ -13,33 +13,33 @@ impl<'a> Analysis<'a> {
     }
 
     pub(super) fn script(&mut self) {
-        let Design { program, kinds, .. } = self.design;
-        let disk = (0..).map(Variable::Disk).zip(&program.disk.first);
-        let memory = (0..).map(Variable::Memory).zip(&program.memory.first);
-        let ghosts = (0..).map(Variable::Ghost).zip(&program.ghosts.first);
+        let design = self.design;
+        let disk = (0..).map(Variable::Disk).zip(&design.disk.first);
+        let memory = (0..).map(Variable::Memory).zip(&design.memory.first);
+        let ghosts = (0..).map(Variable::Ghost).zip(&design.ghosts.first);
         for (variable, first) in disk.chain(memory).chain(ghosts) {
             let (variable, first) = (self.variable(variable), self.expression(first));
             self.unite(variable, first);
         }
-        for start in program.start.iter().chain(kinds.iter().flat_map(|kind| &kind.start)) {
+        for start in design.start.iter().chain(design.kinds.iter().flat_map(|kind| &kind.start)) {
             self.run(start, Vec::new(), None);
         }
-        for Message { name: request, fields, handler } in &program.requests {
+        for Message { name: request, fields, handler } in &design.requests {
             let given = fields.iter().map(|name| self.parameter(request, name)).collect();
             self.run(handler, given, None);
         }
-        for Message { name, fields, handler } in &program.messages {
+        for Message { name, fields, handler } in &design.messages {
             let mut given: Vec<usize> = (0..fields.len()).map(|place| self.named(Name::Carried(name, place))).collect();
             given.push(self.node());
             self.run(handler, given, None);
         }
-        for (name, handler) in &program.timers {
+        for (name, handler) in &design.timers {
             let arguments = self.named(Name::Timer(name));
             let given = (0..handler.places.into()).map(|place| self.nth(arguments, place)).collect();
             self.run(handler, given, None);
         }
-        let checked: Vec<&str> = program.timeless().collect();
-        for invariant in program.invariants.iter().filter(|it| checked.contains(&it.name)) {
+        let checked: Vec<&str> = design.timeless().collect();
+        for invariant in design.invariants.iter().filter(|it| checked.contains(&it.name)) {
             self.run(&invariant.handler, Vec::new(), None);
         }
         self.state.has_changed = true;
@@ -83,16 +83,16 @@ impl<'a> Analysis<'a> {
         }
         if is_new {
             let design = self.design;
-            self.run(&design.program.functions[function], given, Some(result));
+            self.run(&design.functions[function], given, Some(result));
         }
         result
     }
 
     pub(super) fn variable(&mut self, variable: Variable) -> usize {
-        let program = &self.design.program;
+        let design = self.design;
         match variable {
-            Variable::Disk(place) => self.named(Name::Variable(program.disk.names[usize::from(place)])),
-            Variable::Memory(place) => self.named(Name::Variable(program.memory.names[usize::from(place)])),
+            Variable::Disk(place) => self.named(Name::Variable(design.disk.names[usize::from(place)])),
+            Variable::Memory(place) => self.named(Name::Variable(design.memory.names[usize::from(place)])),
             Variable::Ghost(place) => self.named(Name::Ghost(place)),
             Variable::Local(place) => {
                 let fresh = self.fresh();
@@ -163,7 +163,7 @@ impl<'a> Analysis<'a> {
                 self.unite(self.state.result.unwrap_or(value), value);
             }
             Deed::Send(message, given, to) => {
-                let name = self.design.program.messages[usize::from(*message)].name;
+                let name = self.design.messages[usize::from(*message)].name;
                 for (place, value) in given.iter().enumerate() {
                     let (carried, value) = (self.named(Name::Carried(name, place)), self.expression(value));
                     self.unite(carried, value);

@@ -45,7 +45,7 @@ impl Evidence {
         let sometimes = sometimes::declared(scenario).into_iter().map(|it| (it.name, false)).collect();
         let mut evidence = Evidence { sometimes, promises: promises::stated(scenario), ..Evidence::default() };
         if let Some(design) = scenario.script().and_then(|_| script::design(scenario)) {
-            let names = design.program.requests.iter().map(|request| request.name.to_owned());
+            let names = design.requests.iter().map(|request| request.name.to_owned());
             evidence.successes_by_request.extend(names.map(|name| (name, Successes::NoAnswers)));
         }
         evidence

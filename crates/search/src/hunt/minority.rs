@@ -8,14 +8,13 @@ use super::strategy::Seeds;
 use super::theme::Theme;
 use crate::sweep::Draw;
 use netsplit_run::{Scenario, names, script};
-use netsplit_script::script::checks_progress_with_majority;
 
 /// What sets these draws apart from others of the same number.
 const DRAWS: u64 = 0x3140_0000_0000_0000;
 
 /// Whether a scenario's script makes that promise.
 pub(super) fn is_promised(scenario: &Scenario) -> bool {
-    script::design(scenario).is_some_and(|design| checks_progress_with_majority(&design))
+    script::design(scenario).is_some_and(|design| design.checks_progress_with_majority())
 }
 
 /// One run: some requests, perhaps with faults, and then the crashes.

@@ -169,10 +169,10 @@ impl Checks {
         let scenario = run.scenario();
         let mut words = BTreeSet::new();
         if let Some(design) = script::design(scenario) {
-            words = old_checks::words_of_checks(&design.program.text);
+            words = old_checks::words_of_checks(&design.text);
             // A script without any promise can only make a mistake, in any of its variables.
-            if design.program.invariants.is_empty() && run.promise().is_none() && scenario.exam().is_none() {
-                let names = design.program.disk.names.iter().chain(design.program.memory.names);
+            if design.invariants.is_empty() && run.promise().is_none() && scenario.exam().is_none() {
+                let names = design.disk.names.iter().chain(design.memory.names);
                 words.extend(names.map(|name| name.to_string()));
             }
         } else if let Recorded::Run(recording) = run.recorded() {
@@ -225,7 +225,7 @@ fn activities(run: &dyn Session, checks: &Checks, end: u32) -> BTreeSet<Activity
             done.insert(Activity::SendsAtTimeout(timer));
         }
     }
-    for line in lines.into_iter().filter_map(|line| design.program.lines.get(usize::from(line))) {
+    for line in lines.into_iter().filter_map(|line| design.lines.get(usize::from(line))) {
         if old_checks::count_asserts(&line.text) > 0 {
             done.insert(Activity::Asserts(line.block.split('(').next().unwrap_or_default().trim().to_owned()));
         }

@@ -146,7 +146,7 @@ struct Line {
 fn handlers<'a>(design: &'a Design, covered: &Covered) -> BTreeMap<&'a str, Vec<Line>> {
     let mut handlers: BTreeMap<&str, Vec<Line>> = BTreeMap::new();
     let mut handler_of_row = BTreeMap::new();
-    for (number, line) in (0..).zip(&design.program.lines) {
+    for (number, line) in (0..).zip(&design.lines) {
         let name = line.block.split('(').next().unwrap_or_default().trim();
         let text = line.text.split("//").next().unwrap_or_default().trim().to_owned();
         let has_run = covered.lines.contains(&number);
@@ -221,8 +221,8 @@ fn checks(scenario: &Scenario) -> BTreeMap<(String, bool), String> {
     let mut checks = BTreeMap::new();
     let Some(design) = script::design(scenario) else { return checks };
     let squeezed = |text: &str| text.split("//").next().unwrap_or_default().split_whitespace().collect::<String>();
-    for invariant in &design.program.invariants {
-        let lines = design.program.lines.get(usize::from(invariant.handler.line)..).unwrap_or_default();
+    for invariant in &design.invariants {
+        let lines = design.lines.get(usize::from(invariant.handler.line)..).unwrap_or_default();
         let body = lines.iter().take_while(|line| line.block == lines[0].block);
         let text: String = body.map(|line| squeezed(&line.text)).collect();
         checks.insert((invariant.name.to_owned(), false), text.replace(invariant.name, ""));

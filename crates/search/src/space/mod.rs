@@ -144,7 +144,7 @@ impl Setup {
         let about = check::protocol(base).ok();
         let names = about.map_or(Vec::new(), |about| names::names(about, base));
         let has_ghosts =
-            script::design(base).into_iter().chain(exam::design(base)).any(|it| !it.program.ghosts.names.is_empty());
+            script::design(base).into_iter().chain(exam::design(base)).any(|it| !it.ghosts.names.is_empty());
         Setup { reliable: base.tolerates().reliable, names, has_ghosts, constraint }
     }
 }

@@ -50,14 +50,14 @@ fn coloured(text: &str) -> Vec<Vec<Piece>> {
 
 /// The whole script. `executable` makes the item of a line that can run, from its number among those and its text.
 pub(crate) fn source(app: &App, design: &Design, executable: &dyn Fn(usize, Html) -> Html) -> Html {
-    let (language, program) = (app.language(), &design.program);
-    let lines = lines(&program.text);
+    let language = app.language();
+    let lines = lines(&design.text);
     let is_wanted = |text: &str| language == Language::Zh || !text.trim_start().starts_with("// zh:");
-    let wanted = program.text.lines().zip(lines.iter()).zip(0..).filter(|((text, _), _)| is_wanted(text));
+    let wanted = design.text.lines().zip(lines.iter()).zip(0..).filter(|((text, _), _)| is_wanted(text));
     let item = |((text, pieces), row): ((&str, &Vec<Piece>), u32)| {
         let line =
             html! { <Line {row} indent={text.len() - text.trim_start_matches(' ').len()} pieces={pieces.clone()} /> };
-        match program.lines.iter().position(|line| line.row == row) {
+        match design.lines.iter().position(|line| line.row == row) {
             Some(number) => executable(number, line),
             None => html! { <li class="code-line">{ line }</li> },
         }

@@ -21,7 +21,6 @@ use netsplit_protocols::multi_paxos::MultiPaxos;
 use netsplit_protocols::picture::PictureKind;
 use netsplit_protocols::raft::Raft;
 use netsplit_run::{Capabilities, NodeNow, Session};
-use netsplit_script::script::draws_logs;
 use netsplit_sim::card::{RowKind, Topic};
 use netsplit_sim::{Bilingual, NodeId, Prominence, World, told};
 
@@ -61,7 +60,7 @@ impl Logs {
     /// Whether a script draws them with `picture logs`.
     pub fn are_drawn(session: &dyn Session) -> bool {
         session.names().len() <= MOST_ROWS
-            && netsplit_run::script::design(session.scenario()).is_some_and(|it| draws_logs(&it))
+            && netsplit_run::script::design(session.scenario()).is_some_and(|it| it.draws_logs())
     }
 
     /// Whether a script without a picture shows a list on its disk that is called `log`. `start` gives the run with its nodes started.

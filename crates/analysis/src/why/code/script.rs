@@ -70,7 +70,7 @@ impl<'a> Script<'a> {
 
     /// The row and the text of a whole condition. Its span leaves out the brackets at its ends.
     fn condition_at(&self, span: Range<u32>) -> (u32, String) {
-        let text = &self.design.program.text;
+        let text = &self.design.text;
         let before = text[..span.start as usize].trim_end_matches('(');
         let end = text.len() - text[span.end as usize..].trim_start_matches(')').len();
         let rows: Vec<&str> = text[before.len()..end].lines().map(str::trim).collect();
@@ -81,7 +81,7 @@ impl<'a> Script<'a> {
     /// Each comes with its row. `value` prints a variable as it was before the event.
     fn conditions(&self, event: EventId, value: &dyn Fn(&str) -> Option<String>) -> Vec<(u32, Bilingual)> {
         let path = self.path(event);
-        let block = |row: u32| self.design.program.lines.iter().rfind(|it| it.row < row).map_or("", |it| &it.block);
+        let block = |row: u32| self.design.lines.iter().rfind(|it| it.row < row).map_or("", |it| &it.block);
         let mut deciding: Vec<&SourceLine> = Vec::new();
         for condition in path.iter().filter(|line| line.outcome.is_some()) {
             deciding.retain(|earlier| earlier.row != condition.row);
@@ -152,7 +152,7 @@ pub fn deciding_conditions(session: &dyn Session, event: EventId) -> Option<(Bil
     };
     let (rows, texts): (Vec<u32>, Vec<Bilingual>) = script.conditions(event, &value).into_iter().unzip();
     let row = *rows.last()?;
-    let line = script.design.program.lines.iter().rposition(|line| line.row < row);
+    let line = script.design.lines.iter().rposition(|line| line.row < row);
     let text = texts.into_iter().reduce(|all, next| told!([all, next], "{all}; {next}", "{all}；{next}"))?;
     Some((text, line.and_then(|line| u16::try_from(line).ok())))
 }

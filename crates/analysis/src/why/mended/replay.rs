@@ -104,14 +104,13 @@ pub(super) fn replay(
 
 /// The fields of a script's message. Nothing if it has no such message.
 pub(super) fn fields_in(design: &Design, kind: &str) -> Option<&'static [&'static str]> {
-    design.program.messages.iter().find(|message| message.name == kind).map(|message| message.fields)
+    design.messages.iter().find(|message| message.name == kind).map(|message| message.fields)
 }
 
 impl Replayed {
     /// Leaves out the variables and fields that only one of two scripts has. They count by what they do to the others.
     fn keep_shared(&mut self, one: &Design, other: &Design) {
-        let has =
-            |it: &Design, name: &str| it.program.disk.names.contains(&name) || it.program.memory.names.contains(&name);
+        let has = |it: &Design, name: &str| it.disk.names.contains(&name) || it.memory.names.contains(&name);
         for variables in [&mut self.state.durable, &mut self.state.volatile] {
             variables.retain(|name, _| has(one, name) == has(other, name));
         }

@@ -128,7 +128,7 @@ pub(in crate::why) fn awaited_text(session: &dyn Session, reads: &Reads) -> Opti
     for (node, variable, _) in reads.variables.iter().rev().take(4) {
         let mut setters = Vec::new();
         for line in lines_that_set(&design, session.parts()[node.index()], variable) {
-            let line = &design.program.lines[usize::from(line)];
+            let line = &design.lines[usize::from(line)];
             setters.push(told!("line {0} of `{1}`", " `{1}` 中的第 {0} 行", line.row + 1, line.block));
         }
         let text = if setters.is_empty() {

@@ -5,7 +5,7 @@ use netsplit_protocols::script::systems;
 use netsplit_protocols::{About, Line};
 use netsplit_run::{Capabilities, Recorded, Scenario, Session, catalogue, script};
 use netsplit_script::Moment;
-use netsplit_script::script::{has_moments, moments, running_design};
+use netsplit_script::script::{moments, running_design};
 use netsplit_sim::{Bilingual, EventId, told};
 use std::ops::Range;
 
@@ -53,7 +53,7 @@ pub fn mistake_in_moments(session: &dyn Session, end: EventId) -> Option<Bilingu
 /// script marks no moments.
 fn marked(session: &dyn Session, events: Range<u32>) -> Option<Result<Vec<(EventId, Moment)>, Bilingual>> {
     let Recorded::Run(recording) = session.recorded() else { return None };
-    if !has_moments(&*running_design(recording)?) {
+    if !running_design(recording)?.has_moments() {
         return None;
     }
     let mut all = Vec::new();
