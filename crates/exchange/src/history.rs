@@ -21,7 +21,7 @@ const JSON: Dialect = Dialect { name: str::to_owned, has_refusals: true };
 const EDN: Dialect = Dialect { name: |name| format!("{KEYWORD}{name}"), has_refusals: false };
 
 /// The history of a program's test, simulated or real, with an object for each invocation and each completion.
-pub fn records_as_json_lines(workload: Workload, records: &[Record]) -> String {
+pub fn records_as_json_lines(workload: Option<Workload>, records: &[Record]) -> String {
     program_history::of_records(workload, records, u64::MAX, JSON).into_iter().map(json_line).collect()
 }
 

@@ -37,7 +37,7 @@ pub fn events(session: &dyn Session, dialect: Dialect) -> Option<Vec<Event>> {
 }
 
 /// The events that come before the moment with the order `end`.
-pub fn of_records(workload: Workload, records: &[Record], end: u64, dialect: Dialect) -> Vec<Event> {
+pub fn of_records(workload: Option<Workload>, records: &[Record], end: u64, dialect: Dialect) -> Vec<Event> {
     let (name, mut events, mut processes) = (dialect.name, BTreeMap::new(), BTreeMap::new());
     for (place, Record { client, op, invoked, completed }) in records.iter().cloned().enumerate() {
         if matches!(completed, Some((_, Outcome::Skipped))) {
@@ -66,14 +66,16 @@ pub fn of_records(workload: Workload, records: &[Record], end: u64, dialect: Dia
 }
 
 /// The value of an invocation, or with the body of its answer that of its completion.
-fn value(workload: Workload, op: &Op, answer: Option<&Value>, name: fn(&str) -> String) -> Value {
+fn value(workload: Option<Workload>, op: &Op, answer: Option<&Value>, name: fn(&str) -> String) -> Value {
     let said = answer.unwrap_or(&Value::Null);
     match op {
         Op::Echo(_) => answer.map_or_else(|| json!(op.argument()), |said| said["echo"].clone()),
         Op::Generate => said["id"].clone(),
         Op::Broadcast(element) | Op::Insert(element) => json!(element),
         Op::Add(delta) => json!(delta),
-        Op::Read | Op::FinalRead => said[if workload == Workload::Broadcast { "messages" } else { "value" }].clone(),
+        Op::Read | Op::FinalRead => {
+            said[if workload == Some(Workload::Broadcast) { "messages" } else { "value" }].clone()
+        }
         Op::Get { key } => json!([key, said["value"]]),
         Op::Write { key, value } => json!([key, value]),
         Op::Cas { key, from, to } => json!([key, [from, to]]),

@@ -24,8 +24,8 @@ pub fn check(test: &Test, op: &Op, request: &str, answer: &Body) -> Result<(), F
         Op::Generate => field("id").map(drop),
         Op::Get { .. } => field("value").map(drop),
         Op::Read | Op::FinalRead => match workload {
-            Workload::Broadcast => shaped("messages", "[1, 2]", is_list),
-            Workload::GSet => shaped("value", "[1, 2]", is_list),
+            Some(Workload::Broadcast) => shaped("messages", "[1, 2]", is_list),
+            Some(Workload::GSet) => shaped("value", "[1, 2]", is_list),
             _ => shaped("value", "7", is_integer),
         },
         Op::Send { .. } => shaped("offset", "7", is_integer),
@@ -56,7 +56,7 @@ fn is_log(text: &str) -> bool {
     json::elements(text).is_some_and(|mut records| records.all(is_record))
 }
 
-fn check_transaction(workload: Workload, asked: &[Micro], text: &str) -> Result<(), Flaw> {
+fn check_transaction(workload: Option<Workload>, asked: &[Micro], text: &str) -> Result<(), Flaw> {
     let mut answered = json::elements(text).ok_or(Flaw::OtherTransaction)?;
     for part in asked {
         let [function, key, value] = answered.next().and_then(json::tuple).ok_or(Flaw::OtherTransaction)?;
@@ -65,7 +65,7 @@ fn check_transaction(workload: Workload, asked: &[Micro], text: &str) -> Result<
         if json::string(function).as_deref() != Some(name) || key.parse() != Ok(number) || !keeps_value {
             return Err(Flaw::OtherTransaction);
         }
-        if written.is_none() && workload == Workload::TxnListAppend && !is_list(value) {
+        if written.is_none() && workload == Some(Workload::TxnListAppend) && !is_list(value) {
             return Err(Flaw::Shape("txn", r#"[["r", KEY, [1, 2]]]"#));
         }
     }

@@ -10,7 +10,7 @@
 //! use netsplit_maelstrom::{Client, Message, Moment, Op, Record, Step, Test, Workload, judge};
 //!
 //! let test = Test::new(Workload::Echo);
-//! let (mut client, op) = (Client::new(0, 0), Op::Echo(7));
+//! let (mut client, op) = (Client::new(0, 0), Op::Echo(netsplit_maelstrom::Payload::Hello(7)));
 //! let Step::Send(request) = client.start(&test, op.clone()) else { unreachable!() };
 //! assert_eq!(request.body.text(), r#"{"type":"echo","msg_id":1,"echo":"hello 7"}"#);
 //!
@@ -38,6 +38,7 @@ mod judge;
 mod message;
 mod op;
 mod outcome;
+mod payload;
 mod random;
 mod record;
 mod request;
@@ -61,11 +62,12 @@ pub use message::Message;
 pub use op::as_received;
 pub use op::{Micro, Op};
 pub use outcome::{Flaw, Outcome};
+pub use payload::Payload;
 pub use random::Random;
 pub use record::clause;
 pub use record::{Moment, Record};
 pub use schedule::Planned;
 pub use service::Service;
+pub use settings::MOST_NODES;
 pub use settings::Test;
-pub use settings::{MOST_NODES, usual_timeout};
 pub use statistics::{Quantiles, Statistics, Traffic};

@@ -1,6 +1,7 @@
 //! The operations of clients.
 
 use crate::json;
+use crate::payload::Payload;
 use netsplit_text::{Bilingual, told};
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -14,8 +15,8 @@ pub enum Op {
     Init,
     /// Tells a node of `broadcast` the neighbours of all nodes.
     Topology,
-    /// Asks to have a text with this number back.
-    Echo(u32),
+    /// Asks to have a text back.
+    Echo(Payload),
     /// Asks for a unique identifier.
     Generate,
     /// Broadcasts a number.
@@ -134,8 +135,8 @@ impl Op {
         match self {
             Op::Init | Op::Topology | Op::Generate | Op::Read | Op::Poll => String::new(),
             Op::FinalRead | Op::FinalPoll(_) => "(final)".to_owned(),
-            Op::Echo(number) if AWKWARD_ECHOES.contains(number) => json::excerpt(&json::quoted(&greeting(*number))),
-            Op::Echo(number) => greeting(*number),
+            Op::Echo(greeting @ Payload::Hello(_)) => greeting.text(),
+            Op::Echo(awkward) => json::excerpt(&json::quoted(&awkward.text())),
             Op::Broadcast(number) | Op::Insert(number) | Op::Get { key: number } => number.to_string(),
             Op::Add(delta) => delta.to_string(),
             Op::Write { key, value } | Op::Send { key, message: value } => format!("{key} {value}"),
@@ -183,24 +184,6 @@ impl Op {
     /// Whether it sets a node up, and so is no part of the workload.
     pub fn is_set_up(&self) -> bool {
         matches!(self, Op::Init | Op::Topology)
-    }
-}
-
-/// The echoes with these numbers have other texts than "hello". [`Op`] is released, and cannot hold a text.
-pub(crate) const AWKWARD_ECHOES: std::ops::Range<u32> = 3_141_592_000..3_141_592_008;
-
-/// The text of an echo.
-pub(crate) fn greeting(number: u32) -> String {
-    match number.checked_sub(AWKWARD_ECHOES.start) {
-        Some(0) => String::new(),
-        Some(1) => r#"she said "Hello", twice"#.into(),
-        Some(2) => r"C:\new\table".into(),
-        Some(3) => " two\nlines,\tand  spaces ".into(),
-        Some(4) => "Grüße, 你好 🙂".into(),
-        Some(5) => "007".into(),
-        Some(6) => r#"{"type":"echo"} 100%s $& <b>"#.into(),
-        Some(7) => "a long text, ".repeat(400),
-        _ => format!("hello {number}"),
     }
 }
 

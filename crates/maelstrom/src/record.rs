@@ -78,9 +78,9 @@ impl Record {
     }
 
     /// Its result as JSON, if it succeeded and has one.
-    pub(crate) fn result(&self, workload: Workload) -> Option<&str> {
+    pub(crate) fn result(&self, workload: Option<Workload>) -> Option<&str> {
         let Some(Outcome::Ok(answer)) = self.outcome() else { return None };
-        answer.field(self.op.result_field(workload == Workload::Broadcast)?)
+        answer.field(self.op.result_field(workload == Some(Workload::Broadcast))?)
     }
 }
 

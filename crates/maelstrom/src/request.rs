@@ -2,7 +2,7 @@
 
 use crate::body::Body;
 use crate::json::{joined, quoted};
-use crate::op::{self, Micro, Op};
+use crate::op::{Micro, Op};
 use crate::settings::Test;
 use std::collections::BTreeMap;
 
@@ -27,7 +27,7 @@ impl Request {
                 let entry = |node| format!(r#""n{node}":[{}]"#, names(test.topology.neighbours(node, test.nodes)));
                 format!(r#""topology":{{{}}}"#, joined((0..test.nodes).map(entry)))
             }
-            Op::Echo(number) => format!(r#""echo":{}"#, quoted(&op::greeting(*number))),
+            Op::Echo(payload) => format!(r#""echo":{}"#, quoted(&payload.text())),
             Op::Generate | Op::Read | Op::FinalRead => String::new(),
             Op::Broadcast(message) => format!(r#""message":{message}"#),
             Op::Insert(element) => format!(r#""element":{element}"#),

@@ -5,6 +5,7 @@
 
 use crate::choices::Workload;
 use crate::op::{Micro, Op};
+use crate::payload::Payload;
 use crate::random::Random;
 use crate::settings::Test;
 use crate::values::Values;
@@ -31,13 +32,11 @@ impl Test {
     /// All operations after the set-up, in the order of time, with the final reads. A longer time limit gives the same
     /// beginning.
     pub fn schedule(&self, random: Random) -> Vec<Planned> {
-        if self.without_workload {
-            return Vec::new();
-        }
+        let Some(workload) = self.workload else { return Vec::new() };
         // Clients that waited through a fault are free only after their timeout, so the reading begins anew then.
         let twice = |repair: &u64| [*repair, repair.saturating_add(self.usual_timeout())];
         let mut rereads = self.repairs.iter().flat_map(twice).collect::<BTreeSet<u64>>().into_iter().peekable();
-        let mut generator = Generator::new(self, random);
+        let mut generator = Generator::new(self, workload, random);
         let (mut schedule, mut at) = (Vec::new(), 0_u64);
         while let Some(period) = self.period {
             at = at.saturating_add(1 + (generator.random)(period.saturating_mul(2).max(2) - 1));
@@ -59,6 +58,7 @@ impl Test {
 
 struct Generator<'a> {
     test: &'a Test,
+    workload: Workload,
     random: Random<'a>,
     /// The keys in use, each with the number of its writes so far.
     keys: Vec<(u32, u32)>,
@@ -74,10 +74,10 @@ struct Generator<'a> {
 }
 
 impl<'a> Generator<'a> {
-    fn new(test: &'a Test, random: Random<'a>) -> Generator<'a> {
+    fn new(test: &'a Test, workload: Workload, random: Random<'a>) -> Generator<'a> {
         let (keys, fresh) = ((0..test.keys()).map(|key| (key, 0)).collect(), test.keys());
         let (retired, unread, has_polled, values) = Default::default();
-        Generator { test, random, keys, retired, fresh, unread, has_polled, values }
+        Generator { test, workload, random, keys, retired, fresh, unread, has_polled, values }
     }
 
     fn below(&mut self, bound: u32) -> u32 {
@@ -91,11 +91,11 @@ impl<'a> Generator<'a> {
         {
             return awkward;
         }
-        if self.test.thorough { self.values.redraw(self.test.workload, op, self.random) } else { op }
+        if self.test.thorough { self.values.redraw(self.workload, op, self.random) } else { op }
     }
 
     fn maelstrom_op(&mut self, client: u32) -> Op {
-        let (workload, reads) = (self.test.workload, self.below(8) < 4);
+        let (workload, reads) = (self.workload, self.below(8) < 4);
         // The keys in use are read at once, before another write hides a loss.
         if self.test.is_store()
             && (reads || !self.unread.0.is_empty())
@@ -104,7 +104,7 @@ impl<'a> Generator<'a> {
             return read;
         }
         match workload {
-            Workload::Echo => Op::Echo(self.below(1_000)),
+            Workload::Echo => Op::Echo(Payload::Hello(self.below(1_000))),
             Workload::UniqueIds => Op::Generate,
             Workload::Broadcast | Workload::GSet | Workload::PnCounter if reads => Op::Read,
             Workload::Broadcast => Op::Broadcast(self.unused()),
@@ -182,7 +182,7 @@ impl<'a> Generator<'a> {
 
     /// A read of a store's next keys, if any are yet to be read again.
     fn read_again(&mut self) -> Option<Op> {
-        if self.test.workload == Workload::LinKv {
+        if self.workload == Workload::LinKv {
             return self.take_unread(1).pop().map(|key| Op::Get { key });
         }
         let keys = self.take_unread(self.test.max_txn_length);
@@ -190,7 +190,7 @@ impl<'a> Generator<'a> {
     }
 
     fn final_reads(&mut self) -> Vec<Planned> {
-        let op = match self.test.workload {
+        let op = match self.workload {
             Workload::Echo | Workload::UniqueIds => self.op(0),
             Workload::Broadcast | Workload::GSet | Workload::GCounter | Workload::PnCounter => Op::FinalRead,
             Workload::Kafka => Op::FinalPoll(self.fresh),

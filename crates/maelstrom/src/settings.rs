@@ -4,7 +4,6 @@ use crate::address::Address;
 use crate::choices::{Consistency, Topology, Workload};
 use crate::op::Op;
 use netsplit_text::{Bilingual, told};
-use serde::{Deserialize, Serialize};
 use std::ops::RangeInclusive;
 
 const SECOND: u64 = 1_000_000;
@@ -22,10 +21,10 @@ pub const MOST_NODES: u32 = 200;
 const MOST_REQUESTS: u64 = 1_000_000;
 
 /// The settings of a test. Times are microseconds.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Test {
-    /// What the clients ask for.
-    pub workload: Workload,
+    /// What the clients ask for. Without a workload they ask for nothing, and no history is judged.
+    pub workload: Option<Workload>,
     /// The number of nodes.
     pub nodes: u32,
     /// The number of clients. Each has one operation at a time.
@@ -51,38 +50,24 @@ pub struct Test {
     /// After so many writes, a fresh key replaces the key.
     pub max_writes_per_key: u32,
     /// The times at which faults end. After each, the clients read again what was written before.
-    #[serde(default)]
     pub repairs: Vec<u64>,
     /// Whether the test asks more than Maelstrom's does (docs/workloads.md, "Thorough tests").
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub thorough: bool,
     /// Whether a thorough test also sends awkward and repeated values, and judges the details of answers.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub strict: bool,
     /// When the requests end, if the faults go on for longer.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub requests_until: Option<u64>,
     /// How long a node may take to answer `init`; `None` for 10 s.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub init_timeout: Option<u64>,
     /// The checker gives up after so many steps; `None` for as many as `netsplit check` takes.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub steps: Option<u64>,
-    /// Whether the clients ask for nothing, so that no history is judged. `workload` is `echo` then.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub without_workload: bool,
-}
-
-/// How long a client waits for an operation other than a final poll.
-pub fn usual_timeout(test: &Test) -> u64 {
-    test.usual_timeout()
 }
 
 impl Test {
     /// A test with Maelstrom's defaults.
     pub fn new(workload: Workload) -> Test {
         Test {
-            workload,
+            workload: Some(workload),
             nodes: 5,
             concurrency: 5,
             time_limit: 60 * SECOND,
@@ -101,19 +86,7 @@ impl Test {
             requests_until: None,
             init_timeout: None,
             steps: None,
-            without_workload: false,
         }
-    }
-
-    /// Chooses a workload, or none.
-    pub fn set_workload(&mut self, workload: Option<Workload>) {
-        self.workload = workload.unwrap_or(Workload::Echo);
-        self.without_workload = workload.is_none();
-    }
-
-    /// The workload, if the test has one.
-    pub fn chosen_workload(&self) -> Option<Workload> {
-        (!self.without_workload).then_some(self.workload)
     }
 
     /// Checks the settings. The other methods rely on it.
@@ -144,7 +117,7 @@ impl Test {
         if self.strict && !self.thorough {
             return Err(told!("a strict test must be thorough, too", "strict 测试必须同时是 thorough 测试"));
         }
-        if self.without_workload && self.availability.is_some() {
+        if self.workload.is_none() && self.availability.is_some() {
             return Err(told!("availability needs a workload", "availability 需要工作负载"));
         }
         if self.requests() > MOST_REQUESTS {
@@ -164,8 +137,10 @@ impl Test {
     /// The number of keys in use at a time.
     pub(crate) fn keys(&self) -> u32 {
         match self.workload {
-            Workload::LinKv => self.key_count.unwrap_or(1).max(1),
-            Workload::Kafka | Workload::TxnRwRegister | Workload::TxnListAppend => self.key_count.unwrap_or(10).max(1),
+            Some(Workload::LinKv) => self.key_count.unwrap_or(1).max(1),
+            Some(Workload::Kafka | Workload::TxnRwRegister | Workload::TxnListAppend) => {
+                self.key_count.unwrap_or(10).max(1)
+            }
             _ => 0,
         }
     }
@@ -182,15 +157,15 @@ impl Test {
 
     /// What each node is asked, in turn, whenever it starts.
     pub fn set_up(&self) -> &'static [Op] {
-        if self.workload == Workload::Broadcast { &[Op::Init, Op::Topology] } else { &[Op::Init] }
+        if self.workload == Some(Workload::Broadcast) { &[Op::Init, Op::Topology] } else { &[Op::Init] }
     }
 
     /// Whether the clients ask once more after the recovery. If so, all faults must end at the time limit.
     ///
     /// `echo` and `unique-ids` have nothing to read. They ask once more only after faults, to try the restarted nodes.
     pub fn has_final_reads(&self) -> bool {
-        let has_data = !matches!(self.workload, Workload::Echo | Workload::UniqueIds);
-        !self.without_workload && (has_data || !self.repairs.is_empty())
+        let has_data = !matches!(self.workload, Some(Workload::Echo | Workload::UniqueIds));
+        self.workload.is_some() && (has_data || !self.repairs.is_empty())
     }
 
     /// From then on, nothing excuses a node that does not serve: the last fault has ended, and the recovery is over.
@@ -199,22 +174,24 @@ impl Test {
     }
 
     /// Whether its final reads are ordinary reads of keys, one after the other.
-    pub(crate) fn is_store(&self) -> bool {
-        matches!(self.workload, Workload::LinKv | Workload::TxnRwRegister | Workload::TxnListAppend)
+    pub fn is_store(&self) -> bool {
+        matches!(self.workload, Some(Workload::LinKv | Workload::TxnRwRegister | Workload::TxnListAppend))
     }
 
     /// From when to when the final reads are due.
     pub(crate) fn final_reads(&self) -> RangeInclusive<u64> {
         // An ordinary request would go to another node, if its client still waited for one from before the time limit.
         // Any other would be skipped.
-        let waits = self.thorough || self.is_store() || matches!(self.workload, Workload::Echo | Workload::UniqueIds);
+        let waits = self.thorough
+            || self.is_store()
+            || matches!(self.workload, None | Some(Workload::Echo | Workload::UniqueIds));
         let first = self.time_limit.saturating_add(self.recovery.max(if waits { self.usual_timeout() } else { 0 }));
         first..=first.saturating_add(if self.is_store() { LONGEST_FINAL_READS.min(self.time_limit / 4) } else { 0 })
     }
 
     /// The time after which no request is due.
     pub fn last_request(&self) -> u64 {
-        if self.without_workload {
+        if self.workload.is_none() {
             // Nodes can break an invariant while they recover.
             return self.time_limit.saturating_add(self.recovery);
         }
@@ -229,8 +206,8 @@ impl Test {
     }
 
     /// How long a client waits for an operation other than a final poll.
-    pub(crate) fn usual_timeout(&self) -> u64 {
-        self.timeout(&if self.workload == Workload::LinKv { Op::Get { key: 0 } } else { Op::Read })
+    pub fn usual_timeout(&self) -> u64 {
+        self.timeout(&if self.workload == Some(Workload::LinKv) { Op::Get { key: 0 } } else { Op::Read })
     }
 
     /// How long a client waits for a whole operation.
@@ -252,12 +229,12 @@ impl Test {
 
     /// The time from the end of the set-up until the last operation has timed out.
     pub fn duration(&self) -> u64 {
-        if self.without_workload {
+        if self.workload.is_none() {
             // The verdict comes with the first event after the recovery.
             return self.last_request().saturating_add(SECOND / 100);
         }
         let timeout =
-            if self.workload == Workload::Kafka { self.timeout(&Op::FinalPoll(0)) } else { self.usual_timeout() };
+            if self.workload == Some(Workload::Kafka) { self.timeout(&Op::FinalPoll(0)) } else { self.usual_timeout() };
         self.last_request().saturating_add(timeout)
     }
 

@@ -32,7 +32,7 @@ pub struct Sightings {
 }
 
 /// Follows all elements. The records are in the order of invocation.
-pub fn sightings(workload: Workload, records: &[Record]) -> Sightings {
+pub fn sightings(workload: Option<Workload>, records: &[Record]) -> Sightings {
     let mut invented = None;
     let mut all: BTreeMap<u32, Sighting> = BTreeMap::new();
     for (place, record) in records.iter().enumerate().filter(|(_, record)| record.counts()) {

@@ -2,7 +2,8 @@
 //! often right by chance.
 
 use crate::choices::Workload;
-use crate::op::{AWKWARD_ECHOES, Micro, Op};
+use crate::op::{Micro, Op};
+use crate::payload::Payload;
 use crate::random::Random;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -25,7 +26,7 @@ impl Values {
     /// The same operation with values that cannot be guessed.
     pub fn redraw(&mut self, workload: Workload, op: Op, random: Random) -> Op {
         match op {
-            Op::Echo(_) => Op::Echo(random(1_000_000) as u32),
+            Op::Echo(_) => Op::Echo(Payload::Hello(random(1_000_000) as u32)),
             Op::Broadcast(_) => Op::Broadcast(self.unused(0, random)),
             Op::Insert(_) => Op::Insert(self.unused(0, random)),
             Op::Add(_) => Op::Add(self.delta(workload, random)),
@@ -51,7 +52,7 @@ impl Values {
     pub fn awkward(&mut self, op: &Op, random: Random) -> Option<Op> {
         match *op {
             Op::Echo(_) if random(3) == 0 => {
-                Some(Op::Echo(AWKWARD_ECHOES.start + random(AWKWARD_ECHOES.len() as u64) as u32))
+                Some(Op::Echo(Payload::AWKWARD[random(Payload::AWKWARD.len() as u64) as usize]))
             }
             Op::Send { key, .. } if random(6) == 0 => Some(Op::Send { key, message: *self.latest.get(&key)? }),
             Op::Write { key, .. } if random(4) == 0 => {

@@ -1,7 +1,7 @@
 //! What a client sends, and what it makes of answers.
 
 use crate::body;
-use netsplit_maelstrom::{Client, Flaw, Micro, Op, Outcome, Step, Test, Topology, Workload};
+use netsplit_maelstrom::{Client, Flaw, Micro, Op, Outcome, Payload, Step, Test, Topology, Workload};
 
 fn sent(step: Option<Step>) -> String {
     match step {
@@ -47,14 +47,14 @@ fn requests_have_maelstroms_fields() {
 
 #[test]
 fn only_the_listed_errors_are_definite() {
-    let of = |code: &str| outcome(Workload::Echo, Op::Echo(1), &format!(r#""type":"error"{code}"#));
+    let of = |code: &str| outcome(Workload::Echo, Op::Echo(Payload::Hello(1)), &format!(r#""type":"error"{code}"#));
     for code in [1, 10, 11, 12, 14, 20, 21, 22, 30] {
         assert!(matches!(of(&format!(r#","code":{code}"#)), Outcome::Failed(_)), "{code}");
     }
     for code in ["", r#","code":0"#, r#","code":13"#, r#","code":1000"#, r#","code":"11""#] {
         assert!(matches!(of(code), Outcome::Indefinite(_)), "{code}");
     }
-    let described = of(r#","code":11,"text":"no leader""#).describe(&Op::Echo(1));
+    let described = of(r#","code":11,"text":"no leader""#).describe(&Op::Echo(Payload::Hello(1)));
     assert_eq!(described.en, "error 11 (temporarily-unavailable): no leader");
 }
 
@@ -62,7 +62,7 @@ fn only_the_listed_errors_are_definite() {
 fn answers_of_the_wrong_shape_are_malformed() {
     let txn = || Op::Txn([Micro::Read(1), Micro::Append(1, 2)].into());
     for (workload, op, fields, flaw) in [
-        (Workload::Echo, Op::Echo(1), r#""type":"echo""#, "`type` must be echo_ok"),
+        (Workload::Echo, Op::Echo(Payload::Hello(1)), r#""type":"echo""#, "`type` must be echo_ok"),
         (Workload::UniqueIds, Op::Generate, r#""type":"generate_ok""#, "has no `id`"),
         (Workload::Broadcast, Op::Read, r#""type":"read_ok","value":[]"#, "has no `messages`"),
         (Workload::GSet, Op::Read, r#""type":"read_ok","value":{}"#, "must be like [1, 2]"),

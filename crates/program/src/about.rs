@@ -112,7 +112,7 @@ pub(crate) fn of(test: &Test, checked: &[&Invariant], config: &Config) -> Result
     let mut known = KNOWN.lock().unwrap_or_else(PoisonError::into_inner);
     let names: Vec<_> = test.properties().into_iter().chain(checked.iter().map(|it| it.name)).collect();
     let own = [&config.invariants, &config.eventually, &config.sometimes, &config.requests].map(Vec::clone);
-    let key = (test.chosen_workload(), names, own);
+    let key = (test.workload, names, own);
     if let Some(about) = known.get(&key) {
         return Ok(about);
     }
@@ -152,12 +152,12 @@ fn own_invariants(config: &Config, mut taken: Vec<&str>) -> Result<Vec<Invariant
 
 /// Those of the workload, and then the user's.
 fn requests(test: &Test, entries: &[String]) -> Result<Vec<OpForm>, Bilingual> {
-    let mut all: Vec<_> = test.chosen_workload().into_iter().flat_map(forms).map(|it| OpForm { ..*it }).collect();
+    let mut all: Vec<_> = test.workload.into_iter().flat_map(forms).map(|it| OpForm { ..*it }).collect();
     for entry in entries {
         let form = RequestForm::read(entry)?;
         let name = &form.name;
         let is_sent =
-            test.set_up().iter().any(|op| op.name() == name) || test.workload == Workload::GSet && name == "add";
+            test.set_up().iter().any(|op| op.name() == name) || test.workload == Some(Workload::GSet) && name == "add";
         if is_sent || all.iter().any(|it| it.name == name) {
             return Err(told!("the test has a request {name} already", "该测试已经有请求 {name}"));
         }
@@ -166,23 +166,23 @@ fn requests(test: &Test, entries: &[String]) -> Result<Vec<OpForm>, Bilingual> {
     Ok(all)
 }
 
-fn statement(property: &str, workload: Workload) -> Words {
+fn statement(property: &str, workload: Option<Workload>) -> Words {
     match (property, workload) {
         ("well-formed", _) => {
             words("Every answer has the form that the workload asks for.", "每个响应都符合工作负载要求的格式。")
         }
         ("available", _) => words("The required share of operations succeeds.", "成功的操作达到要求的比例。"),
-        (_, Workload::Echo) => words("Every echo comes back unchanged.", "每条回声都原样返回。"),
-        (_, Workload::UniqueIds) => words("No identifier is given out twice.", "没有标识符被分配两次。"),
-        (_, Workload::Broadcast | Workload::GSet | Workload::GCounter | Workload::PnCounter) => words(
+        (_, None | Some(Workload::Echo)) => words("Every echo comes back unchanged.", "每条回声都原样返回。"),
+        (_, Some(Workload::UniqueIds)) => words("No identifier is given out twice.", "没有标识符被分配两次。"),
+        (_, Some(Workload::Broadcast | Workload::GSet | Workload::GCounter | Workload::PnCounter)) => words(
             "After the recovery, every node has every acknowledged update, and nothing that nobody asked for.",
             "恢复期结束后，每个节点都有所有已确认的更新，且没有无人请求过的内容。",
         ),
-        (_, Workload::LinKv) => words("Every key is linearizable.", "每个键都是线性一致的。"),
-        (_, Workload::Kafka) => {
+        (_, Some(Workload::LinKv)) => words("Every key is linearizable.", "每个键都是线性一致的。"),
+        (_, Some(Workload::Kafka)) => {
             words("Clients see each log in one order, without gaps.", "客户端按同一顺序完整地看到每个日志。")
         }
-        (_, Workload::TxnRwRegister | Workload::TxnListAppend) => {
+        (_, Some(Workload::TxnRwRegister | Workload::TxnListAppend)) => {
             words("Transactions show no anomaly that this model forbids.", "事务不出现该模型禁止的异常。")
         }
     }

@@ -100,11 +100,11 @@ impl Config {
     pub fn of(test: &Test) -> Config {
         let span = |micros: u64| Span(micros.saturating_mul(1_000));
         let rate = test.period.map_or(0, |period| (MILLION / period.max(1)) as u32);
-        let has_timeouts = matches!(test.workload, Workload::LinKv | Workload::Kafka);
+        let has_timeouts = matches!(test.workload, Some(Workload::LinKv | Workload::Kafka));
         Config {
             program: String::new(),
             digest: None,
-            workload: test.chosen_workload(),
+            workload: test.workload,
             time_limit: span(test.time_limit),
             rate,
             every: test.period.filter(|period| MILLION.checked_div(rate.into()) != Some(*period)).map(span),
@@ -169,7 +169,7 @@ impl Config {
     pub fn test(&self, nodes: u16, clients: u16) -> Result<Test, Impossible> {
         let micros = |span: Span| span.0 / 1_000;
         let mut test = Test::new(Workload::Echo);
-        test.set_workload(self.workload);
+        test.workload = self.workload;
         (test.nodes, test.concurrency) = (nodes.into(), clients.into());
         test.time_limit = micros(self.time_limit);
         test.period = self.every.map(micros).or(MILLION.checked_div(self.rate.into()));
@@ -196,7 +196,7 @@ impl Config {
             return Err(Impossible::new("rate", words).with("most", MOST_REQUESTS));
         }
         test.check().map_err(|why| impossible("workload", why))?;
-        if test.without_workload && self.serves_within.is_some() {
+        if test.workload.is_none() && self.serves_within.is_some() {
             return Err(Impossible::new(
                 "serves-within",
                 words("serves-within needs a workload", "serves-within 需要工作负载"),

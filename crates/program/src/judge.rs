@@ -594,7 +594,7 @@ impl Judge {
             ));
         }
         let has_invariants = invariants.iter().any(|it| it.when != When::Sometimes);
-        if test.without_workload && !has_invariants && !checks.has_leaders() {
+        if test.workload.is_none() && !has_invariants && !checks.has_leaders() {
             report.remarks.push(told!(
                 "the test has no workload and no invariant, so it only checks that the nodes keep running",
                 "该测试没有工作负载，也没有不变式，因此只检查节点是否持续运行"

@@ -120,7 +120,7 @@ impl From<Op> for Written {
     fn from(op: Op) -> Written {
         match op {
             Op::Init | Op::Topology => Written::SetUp {},
-            Op::Echo(number) => Written::Echo { number },
+            Op::Echo(payload) => Written::Echo { number: payload.into() },
             Op::Generate => Written::Generate {},
             Op::Broadcast(message) => Written::Broadcast { message },
             Op::Insert(element) => Written::Insert { element },
@@ -146,7 +146,7 @@ impl TryFrom<Written> for Request {
         Ok(Request::Workload(match written {
             Written::Own(own) => return Ok(Request::Own(own)),
             Written::SetUp {} => Op::Init,
-            Written::Echo { number } => Op::Echo(number),
+            Written::Echo { number } => Op::Echo(number.into()),
             Written::Generate {} => Op::Generate,
             Written::Broadcast { message } => Op::Broadcast(message),
             Written::Insert { element } => Op::Insert(element),

@@ -56,7 +56,10 @@ fn its_lab_file_keeps_its_levels() {
     let (options, test) = (&full.options, &full.options.test);
     assert_eq!((options.latency_dist, &options.nemesis[..]), (LatencyDist::Exponential, &[Nemesis::Partition][..]));
     assert_eq!((options.nemesis_interval, options.instruction_limit), (500_000, 500_000_000));
-    assert_eq!([test.workload.name(), test.topology.name(), test.consistency.name()], ["echo", "line", "serializable"]);
+    assert_eq!(
+        [test.workload.unwrap().name(), test.topology.name(), test.consistency.name()],
+        ["echo", "line", "serializable"]
+    );
     assert_eq!((test.nodes, test.concurrency, test.availability), (2, 4, Some(900_000)));
     assert_eq!(
         (test.time_limit, test.period, test.latency, test.recovery),

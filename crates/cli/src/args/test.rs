@@ -152,12 +152,12 @@ impl TestArgs {
     /// The options of the first test. Their bounds are not checked yet.
     pub fn options(&self) -> Options {
         let mut test = Test::new(Workload::Echo);
-        test.set_workload(self.workload);
+        test.workload = self.workload;
         let named = self.nodes.iter().filter(|name| !name.trim().is_empty()).count() as u32;
         test.nodes = self.node_count.unwrap_or(if self.nodes.is_empty() { test.nodes } else { named });
         test.concurrency = match self.concurrency {
             // Its timer ends the test.
-            _ if test.without_workload => 1,
+            _ if test.workload.is_none() => 1,
             Concurrency::InAll(clients) => clients,
             Concurrency::PerNode(clients) => clients.saturating_mul(test.nodes),
         };

@@ -94,7 +94,7 @@ fn simulated_options(level: &Level) -> Vec<&'static str> {
         ("`serves-within`", level.checks.serves_within.is_some()),
         ("`invariants`", !level.additions.invariants.is_empty()),
         ("`requests`", !level.additions.requests.is_empty()),
-        ("`workload = \"none\"`", level.options.test.without_workload),
+        ("`workload = \"none\"`", level.options.test.workload.is_none()),
         ("`pause`", cfg!(windows) && level.options.nemesis.contains(&Nemesis::Pause)),
     ];
     options.into_iter().filter_map(|(name, has)| has.then_some(name)).collect()

@@ -20,7 +20,7 @@ impl Folder {
     /// A name that no other test has.
     pub fn new(test: &Test) -> Folder {
         let moment = SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_millis();
-        let name = format!("netsplit-{}-{moment}-{}", workload_name(test.chosen_workload()), std::process::id());
+        let name = format!("netsplit-{}-{moment}-{}", workload_name(test.workload), std::process::id());
         Folder { path: std::env::temp_dir().join(name), exists: false }
     }
 

@@ -31,7 +31,7 @@ pub fn test(how: &TestArgs, out: &mut impl Write) -> Result<ExitStatus, CommandE
     let only_simulated = [
         (how.checks.given().is_some(), "--rules, --elects-within and --serves-within need"),
         (!how.checks.additions().is_empty(), "--invariant, --eventually, --sometimes and --request need"),
-        (options.test.without_workload, "--workload none needs"),
+        (options.test.workload.is_none(), "--workload none needs"),
         (options.power_cuts, "--nemesis power-cut needs"),
         (!how.file.is_empty(), "real processes read the current folder, and --file needs"),
     ];

@@ -48,7 +48,7 @@ pub fn commands(how: &TestArgs, outcome: &Outcome) -> Vec<(&'static str, String)
 /// `netsplit check` on the history, if that shows the failure.
 fn check(outcome: &Outcome) -> Option<String> {
     let (folder, failure) = (shell::word(outcome.folder.as_deref()?), outcome.report.failure()?);
-    let (workload, level) = (outcome.test.workload, failure.property);
+    let (workload, level) = (outcome.test.workload?, failure.property);
     let is_promise = workload != Workload::Echo && outcome.test.properties().get(2) == Some(&level);
     // `check` knows nothing of what only a strict test asks.
     (is_promise && !outcome.test.strict && failure.anomaly != Some("unseen"))

@@ -49,7 +49,7 @@ fn read_of_nothing(record: &Record) -> Option<Record> {
 }
 
 /// `first_seen` are the elements of a set that no read had shown before this one.
-fn call(workload: Workload, record: &Record, place: usize, process: i64, first_seen: Vec<Value>) -> Call {
+fn call(workload: Option<Workload>, record: &Record, place: usize, process: i64, first_seen: Vec<Value>) -> Call {
     let (key, value) = arguments(&record.op);
     // An invocation and an answer in the same event overlap.
     let answered = record.completed.as_ref().map_or(0, |(when, _)| when.order.saturating_mul(2).saturating_add(1));
@@ -102,7 +102,7 @@ fn arguments(op: &Op) -> (Option<Value>, Value) {
 }
 
 /// The value of a successful operation's answer.
-fn said(workload: Workload, record: &Record, asked: &Value, first_seen: Vec<Value>) -> Value {
+fn said(workload: Option<Workload>, record: &Record, asked: &Value, first_seen: Vec<Value>) -> Value {
     let Some(result) = record.result(workload) else { return asked.clone() };
     match record.op {
         // An earlier read of a set may lack anything, so only its new elements matter. Whole reads would take memory

@@ -16,8 +16,8 @@ const MOST_SUMS: usize = 4_096;
 /// The first such read.
 pub fn impossible(property: &'static str, test: &Test, records: &[Record]) -> Option<Finding> {
     invented(property, test, records).or_else(|| match test.workload {
-        Workload::Broadcast | Workload::GSet if test.thorough => no_number(property, test.workload, records),
-        Workload::GCounter | Workload::PnCounter if test.thorough => no_sum(property, test.workload, records),
+        Some(Workload::Broadcast | Workload::GSet) if test.thorough => no_number(property, test.workload, records),
+        Some(Workload::GCounter | Workload::PnCounter) if test.thorough => no_sum(property, test.workload, records),
         _ => None,
     })
 }
@@ -46,7 +46,7 @@ fn invented(property: &'static str, test: &Test, records: &[Record]) -> Option<F
 }
 
 /// Finds a read of a set with an element of a type that no client adds.
-fn no_number(property: &'static str, workload: Workload, records: &[Record]) -> Option<Finding> {
+fn no_number(property: &'static str, workload: Option<Workload>, records: &[Record]) -> Option<Finding> {
     records.iter().enumerate().find_map(|(place, read)| {
         let element = json::excerpt(json::elements(read.result(workload)?)?.find(|it| it.parse::<u32>().is_err())?);
         let sentence = told!("a read has {element}, which nobody added", "某次读取含有从未添加的 {element}");
@@ -55,7 +55,7 @@ fn no_number(property: &'static str, workload: Workload, records: &[Record]) -> 
 }
 
 /// Finds a read of a counter that is no sum of additions which began before its answer.
-fn no_sum(property: &'static str, workload: Workload, records: &[Record]) -> Option<Finding> {
+fn no_sum(property: &'static str, workload: Option<Workload>, records: &[Record]) -> Option<Finding> {
     let early = records.iter().enumerate().filter(|(_, record)| record.op == Op::Read);
     let reads: BTreeSet<(_, usize, i64)> =
         early.filter_map(|(place, it)| Some((it.succeeded()?, place, it.result(workload)?.parse().ok()?))).collect();

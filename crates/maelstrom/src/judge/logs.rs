@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// What is wrong or unknown, if anything. Other workloads have nothing.
 pub fn judge(property: &'static str, test: &Test, records: &[Record]) -> Option<Finding> {
-    if test.thorough && test.workload == Workload::Kafka {
+    if test.thorough && test.workload == Some(Workload::Kafka) {
         incomplete_poll(property, test, records).or_else(|| wrong_commit(property, test, records)).or_else(|| {
             let is_polled = records.iter().any(|record| record.op.is_final() && record.is_served());
             (!is_polled).then(|| unanswered(property))
@@ -27,7 +27,7 @@ fn unanswered(property: &'static str) -> Finding {
 
 /// The key, offset and message of everything that a successful poll returned.
 fn polled(poll: &Record) -> impl Iterator<Item = (u32, i64, u32)> {
-    poll.result(Workload::Kafka).and_then(json::fields).into_iter().flatten().flat_map(|(key, log)| {
+    poll.result(Some(Workload::Kafka)).and_then(json::fields).into_iter().flatten().flat_map(|(key, log)| {
         let pairs = json::elements(log).into_iter().flatten().filter_map(json::tuple);
         pairs
             .filter_map(move |[offset, message]| Some((key.parse().ok()?, offset.parse().ok()?, message.parse().ok()?)))
@@ -124,7 +124,7 @@ fn commits(records: &[Record]) -> BTreeMap<u32, Vec<Commit>> {
 fn wrong_commit(property: &'static str, test: &Test, records: &[Record]) -> Option<Finding> {
     let commits = commits(records);
     let check = |place: usize, list: &Record, key: u32| {
-        let (answered, offsets) = list.succeeded().zip(list.result(Workload::Kafka))?;
+        let (answered, offsets) = list.succeeded().zip(list.result(Some(Workload::Kafka)))?;
         let listed: Option<i64> = json::field(offsets, &key.to_string()).and_then(|it| it.parse().ok());
         let begun = || commits.get(&key).into_iter().flatten().take_while(|it| it.began <= answered);
         if listed.is_some() && begun().any(|it| it.done.is_none()) {

@@ -36,7 +36,7 @@ impl Test {
 
     /// The names of the properties that are judged.
     pub fn properties(&self) -> Vec<&'static str> {
-        if self.without_workload {
+        if self.workload.is_none() {
             return vec![SET_UP];
         }
         [SET_UP, WELL_FORMED, promise::name(self)].into_iter().chain(self.availability.map(|_| AVAILABLE)).collect()
@@ -62,7 +62,7 @@ pub fn judge_within(test: &Test, records: &[Record], budget: Budget) -> Report {
 }
 
 fn report(test: &Test, records: &[Record], budget: Budget, may_serve_little: bool) -> Report {
-    if test.without_workload {
+    if test.workload.is_none() {
         return Report { findings: vec![judge_set_up(records)], remarks: Vec::new() };
     }
     let (mut promised, mut remarks) = promise::judge(test, records, budget);

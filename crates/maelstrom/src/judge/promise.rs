@@ -4,7 +4,7 @@ use super::finding::{Finding, Missing};
 use super::{calls, early_reads, logs, strict};
 use crate::choices::Workload;
 use crate::json;
-use crate::op::{self, Op};
+use crate::op::Op;
 use crate::record::Record;
 use crate::settings::Test;
 use netsplit_histories::object::{Object, Standard};
@@ -16,7 +16,7 @@ const ECHOED: &str = "echoed";
 
 /// The checker's workload, and what it is held to.
 fn checker(test: &Test) -> Option<(check::Workload, Promise)> {
-    let workload = check::Workload::named(test.workload.name())?;
+    let workload = check::Workload::named(test.workload?.name())?;
     Some(match workload.object() {
         Some(Object::ListAppend | Object::RwRegister) => {
             (workload, Promise::Standard(Standard::Isolation(test.consistency.isolation())))
@@ -72,7 +72,7 @@ pub fn judge(test: &Test, records: &[Record], budget: Budget) -> (Finding, Vec<B
         Ok(check::Finding::NothingJudged(why)) => Finding::lacking(property, Missing::Successes, why),
         // Only a file can plan an operation of another workload.
         Err(_) => {
-            let name = test.workload.name();
+            let name = crate::choices::workload_name(test.workload);
             Finding::unknown(property, told!("not all operations are those of {name}", "并非所有操作都属于 {name}"))
         }
     };
@@ -81,16 +81,16 @@ pub fn judge(test: &Test, records: &[Record], budget: Budget) -> (Finding, Vec<B
 
 fn kept(test: &Test) -> Bilingual {
     match test.workload {
-        Workload::Echo => told!("every echo came back unchanged", "每条回声都原样返回"),
-        Workload::UniqueIds => told!("no identifier was given out twice", "没有标识符被分配两次"),
-        Workload::Broadcast | Workload::GSet | Workload::GCounter | Workload::PnCounter => {
+        None | Some(Workload::Echo) => told!("every echo came back unchanged", "每条回声都原样返回"),
+        Some(Workload::UniqueIds) => told!("no identifier was given out twice", "没有标识符被分配两次"),
+        Some(Workload::Broadcast | Workload::GSet | Workload::GCounter | Workload::PnCounter) => {
             told!("the final reads have every acknowledged update", "最终读取包含所有已确认的更新")
         }
-        Workload::LinKv => told!("every key is linearizable", "每个键都是线性一致的"),
-        Workload::Kafka => {
+        Some(Workload::LinKv) => told!("every key is linearizable", "每个键都是线性一致的"),
+        Some(Workload::Kafka) => {
             told!("clients saw each log in one order, without gaps", "客户端按同一顺序完整地看到每个日志")
         }
-        Workload::TxnRwRegister | Workload::TxnListAppend => {
+        Some(Workload::TxnRwRegister | Workload::TxnListAppend) => {
             let model = test.consistency.name();
             told!("the transactions show no anomaly that {model} forbids", "事务没有出现 {model} 禁止的异常")
         }
@@ -101,7 +101,7 @@ fn kept(test: &Test) -> Bilingual {
 fn refused_write(property: &'static str, refutation: &Refutation, records: &[Record]) -> Option<Finding> {
     let Some(Contradiction::NeverWritten { read }) = refutation.contradiction else { return None };
     let found @ (_, value) = match records[read].op {
-        Op::Get { key } => (key, records[read].result(Workload::LinKv)?.parse().ok()?),
+        Op::Get { key } => (key, records[read].result(Some(Workload::LinKv))?.parse().ok()?),
         Op::Cas { key, from, .. } => (key, from),
         _ => return None,
     };
@@ -154,8 +154,8 @@ fn contradiction(refutation: &Refutation) -> (&'static str, Bilingual) {
 
 fn judge_echoes(records: &[Record]) -> Finding {
     for (place, record) in records.iter().enumerate() {
-        let (&Op::Echo(number), Some(result)) = (&record.op, record.result(Workload::Echo)) else { continue };
-        let sent = op::greeting(number);
+        let (&Op::Echo(payload), Some(result)) = (&record.op, record.result(Some(Workload::Echo))) else { continue };
+        let sent = payload.text();
         if json::string(result).is_none_or(|text| text != sent) {
             let result = json::excerpt(result);
             let shown = json::excerpt(&json::quoted(&sent));

@@ -12,14 +12,16 @@ use std::collections::BTreeMap;
 /// What is wrong, if anything.
 pub fn judge(property: &'static str, test: &Test, records: &[Record]) -> Option<Finding> {
     match test.workload {
-        Workload::LinKv if test.strict => wrong_code(property, records),
-        Workload::GCounter | Workload::PnCounter if test.strict => different_sums(property, test.workload, records),
+        Some(Workload::LinKv) if test.strict => wrong_code(property, records),
+        Some(Workload::GCounter | Workload::PnCounter) if test.strict => {
+            different_sums(property, test.workload, records)
+        }
         _ => None,
     }
 }
 
 /// An addition without an answer may count or not, but not at only some of the nodes.
-fn different_sums(property: &'static str, workload: Workload, records: &[Record]) -> Option<Finding> {
+fn different_sums(property: &'static str, workload: Option<Workload>, records: &[Record]) -> Option<Finding> {
     let finals = records.iter().enumerate().filter(|(_, record)| record.op == Op::FinalRead);
     let mut sums = finals.filter_map(|(place, read)| Some((place, read.result(workload)?.parse::<i64>().ok()?)));
     let (first, one) = sums.next()?;

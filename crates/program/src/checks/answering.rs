@@ -10,7 +10,7 @@ use crate::own_request::RequestForm;
 use crate::protocol::Program;
 use crate::request::{Request, forms, operation};
 use netsplit_common::shared::answers::EVERY_REQUEST;
-use netsplit_maelstrom::{Address, Finding, Test, as_received, finding, usual_timeout};
+use netsplit_maelstrom::{Address, Finding, Test, as_received, finding};
 use netsplit_sim::trace::What;
 use netsplit_sim::{
     Bilingual, Condition, Evidence, Localise, NodeId, OpId, Operation, Ratio, Scene, Span, Time, Trace, Violation,
@@ -48,7 +48,7 @@ impl MustAnswer {
     /// The first request comes after half of the time, so that a node which answers slowly has the other half for it.
     pub fn times(&self, test: &Test) -> AskTimes {
         // A client takes its next request only after it has given up.
-        let timeout = if test.without_workload { Span::ZERO } else { Span::micros(usual_timeout(test)) };
+        let timeout = if test.workload.is_none() { Span::ZERO } else { Span::micros(test.usual_timeout()) };
         let least = timeout + Span::millis(10);
         let half = self.within.min(LONGEST_WAIT).scale(1, 2).max(least);
         let first = Time::ZERO + Span::micros(test.duration()) + half;
@@ -63,7 +63,7 @@ impl MustAnswer {
         let is_known = if let Value::String(name) = &self.request {
             own_requests.iter().any(|entry| RequestForm::read(entry).is_ok_and(|form| form.name == *name))
         } else {
-            let mut of_workload = test.chosen_workload().into_iter().flat_map(forms);
+            let mut of_workload = test.workload.into_iter().flat_map(forms);
             operation(&self.request).is_some() && of_workload.any(|form| self.request.get(form.name).is_some())
         };
         if is_known {

@@ -67,8 +67,8 @@ impl Cost {
     pub const ALL: [Cost; 3] = [Cost::Messages, Cost::MedianLatency, Cost::MaximumLatency];
 
     /// A test's figure. Sets are measured by their stable latency.
-    pub fn of(self, statistics: &Statistics, workload: Workload) -> u64 {
-        let is_set = matches!(workload, Workload::Broadcast | Workload::GSet);
+    pub fn of(self, statistics: &Statistics, workload: Option<Workload>) -> u64 {
+        let is_set = matches!(workload, Some(Workload::Broadcast | Workload::GSet));
         let latency = if is_set { statistics.stable_latency } else { statistics.latency };
         match self {
             Cost::Messages => statistics.messages_per_operation().map_or(0, |(_, servers)| servers),

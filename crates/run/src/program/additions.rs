@@ -88,7 +88,7 @@ impl Additions {
     pub(super) fn schedule(&self, test: &Test, seed: u64) -> Vec<Planned<Tree>> {
         let mut all = Vec::new();
         let Some(period) = test.period else { return all };
-        let gap = if test.without_workload { period } else { period.saturating_mul(RARITY) };
+        let gap = if test.workload.is_none() { period } else { period.saturating_mul(RARITY) };
         let end = test.time_limit.min(test.requests_until.unwrap_or(u64::MAX));
         let mut dice = Dice::new(Seed(seed ^ SCHEDULE));
         // The first comes early, so that a short test has one.

@@ -115,12 +115,12 @@ pub fn scenario(name: &str, digest: Digest, options: &Options) -> Result<Scenari
     }
     let test = &test;
     let (nodes, clients) = (test.nodes as u16, test.concurrency as u16);
-    let (file, workload): (String, _) = (name.chars().take(60).collect(), workload_name(test.chosen_workload()));
+    let (file, workload): (String, _) = (name.chars().take(60).collect(), workload_name(test.workload));
     let watch = told!(
         "Clients send the requests of {workload} to the nodes. The verdict comes when the test is over.",
         "客户端向各节点发送 {workload} 的请求。测试结束时给出结论。"
     );
-    let (title, watch) = match test.without_workload {
+    let (title, watch) = match test.workload.is_none() {
         true => (
             told!("{file}", "{file}"),
             told!(
@@ -184,7 +184,7 @@ pub fn scenario(name: &str, digest: Digest, options: &Options) -> Result<Scenari
 /// here, and not in the schedule, so that stored runs stay as they are.
 pub(crate) fn wait_for_clients(test: &mut Test) {
     use Workload::{Broadcast, GCounter, GSet, Kafka, PnCounter};
-    if matches!(test.workload, Broadcast | GSet | GCounter | PnCounter | Kafka) {
+    if matches!(test.workload, Some(Broadcast | GSet | GCounter | PnCounter | Kafka)) {
         test.recovery = test.recovery.max(test.timeout(&Op::Read));
     }
 }
@@ -203,10 +203,10 @@ pub fn with_checks(mut scenario: Scenario, checks: Checks) -> Scenario {
 
 /// Whether a scenario gets a service. Idle services crowd the picture, so the workloads that need none have only those
 /// whose names occur in the program. If a node writes to another one, `netsplit test` starts again with all.
-fn may_use(digest: Digest, workload: Workload, service: ServiceKind) -> bool {
+fn may_use(digest: Digest, workload: Option<Workload>, service: ServiceKind) -> bool {
     let name = service.name().as_bytes();
     let mentions = |bytes: &[u8]| bytes.windows(name.len()).any(|part| part[0] == name[0] && part == name);
-    !matches!(workload, Workload::Echo | Workload::Broadcast | Workload::GSet)
+    !matches!(workload, None | Some(Workload::Echo | Workload::Broadcast | Workload::GSet))
         || program_bytes(digest).is_none_or(|bytes| mentions(&bytes))
 }
 

@@ -174,7 +174,7 @@ fn operations(session: &dyn Session, finding: &maelstrom::Finding) -> Option<Bil
     let mut answered = None;
     for record in last.iter().filter_map(|place| history.get(*place)) {
         // The sentences about these have all of it.
-        if test.workload == maelstrom::Workload::Echo
+        if matches!(test.workload, None | Some(maelstrom::Workload::Echo))
             || matches!(record.completed, Some((_, maelstrom::Outcome::Malformed(..))))
         {
             return None;

@@ -54,7 +54,7 @@ impl Runner {
     }
 
     fn has_workload(&self) -> bool {
-        program::test_of(&self.base).is_some_and(|test| !test.without_workload)
+        program::test_of(&self.base).is_some_and(|test| test.workload.is_some())
     }
 
     pub(super) fn timing(&self) -> Timing {
@@ -159,8 +159,8 @@ impl Runner {
     /// How long a client waits for an ordinary request; zero without a workload.
     fn client_timeout(&self) -> Span {
         match program::test_of(&self.base) {
-            Some(test) if !test.without_workload => {
-                let read = if test.workload == Workload::LinKv { Op::Get { key: 0 } } else { Op::Read };
+            Some(test) if test.workload.is_some() => {
+                let read = if test.workload == Some(Workload::LinKv) { Op::Get { key: 0 } } else { Op::Read };
                 Span::micros(test.timeout(&read))
             }
             _ => Span::ZERO,
@@ -212,7 +212,7 @@ impl Runner {
         // A store needs its recovery only to serve again. For other workloads and for an `eventually` it is a promise: the time to converge.
         if let Some(test) = program::test_of(&scenario)
             && Additions::of(&scenario).eventually.is_empty()
-            && matches!(test.workload, Workload::LinKv | Workload::TxnRwRegister | Workload::TxnListAppend)
+            && matches!(test.workload, Some(Workload::LinKv | Workload::TxnRwRegister | Workload::TxnListAppend))
             && let Some(recovery) = self.timing().recovery(Span::micros(test.recovery))
         {
             scenario.config.insert(RECOVERY.to_owned(), Tree::Text(recovery.exact()));

@@ -3,7 +3,6 @@
 //! A protocol may rely on the number of its nodes, and a smaller system may fail for another reason. So a node goes only if the
 //! others exchange the same messages without it, and the failure still needs the faults.
 
-use super::settings::is_store;
 use super::shrinker::Shrinker;
 use netsplit_analysis::steps::{Action, Steps};
 use netsplit_protocols::About;
@@ -32,7 +31,7 @@ fn with_fewer_clients(steps: &Steps, per_node: u16) -> Option<Steps> {
     let test = program::test_of(&steps.scenario).filter(|test| test.period.is_none())?;
     let nodes = test.nodes as u16;
     // Every node keeps a client for its final read.
-    let mut count = if test.has_final_reads() && !is_store(test.workload) { nodes } else { 1 };
+    let mut count = if test.has_final_reads() && !test.is_store() { nodes } else { 1 };
     let mut takers = vec![None; test.concurrency as usize];
     let mut busy = vec![0; nodes.into()];
     for step in &steps.list {

@@ -5,7 +5,7 @@ use netsplit_analysis::steps::{has_random_faults, with_listed_requests};
 use netsplit_program::operation;
 use netsplit_run::Tree;
 use netsplit_run::arguments::Arguments;
-use netsplit_run::program::maelstrom::{Op, Workload};
+use netsplit_run::program::maelstrom::Op;
 use netsplit_run::program::{self, Additions, with_clients_beside_nodes};
 use netsplit_sim::{Intervention, Link, Ratio, Span, Time};
 
@@ -25,7 +25,7 @@ pub(super) fn list_requests(shrinker: &mut Shrinker) {
         shrinker.try_scenario(listed);
     }
     // A store's final reads are on the timeline. Other workloads, and an `eventually`, must keep their time to converge.
-    if program::test_of(&shrinker.scenario).is_some_and(|test| test.period.is_none() && is_store(test.workload))
+    if program::test_of(&shrinker.scenario).is_some_and(|test| test.period.is_none() && test.is_store())
         && Additions::of(&shrinker.scenario).eventually.is_empty()
     {
         shrinker.try_change(|it| drop(it.config.insert("recovery".to_owned(), Tree::Text(Span::ZERO.exact()))));
@@ -42,10 +42,6 @@ pub(super) fn list_random_faults(shrinker: &mut Shrinker) {
     if !has_random_faults(&shrinker.scenario) {
         shrinker.limit_faults();
     }
-}
-
-pub(super) fn is_store(workload: Workload) -> bool {
-    matches!(workload, Workload::LinKv | Workload::TxnRwRegister | Workload::TxnListAppend)
 }
 
 /// Tries the network and the disks of the searched scenario, and links without random faults.

@@ -37,7 +37,7 @@ const CALLS_IN_A_TEST: usize = 4;
 
 /// Makes requests that all conflict.
 struct Requests {
-    workload: Workload,
+    workload: Option<Workload>,
     value: u32,
 }
 
@@ -46,9 +46,11 @@ impl Requests {
         self.value += 1;
         let value = self.value;
         match self.workload {
-            Workload::Kafka => Op::Send { key: 0, message: value },
-            Workload::TxnRwRegister => Op::Txn([Micro::Read(0), Micro::Write(0, value), Micro::Write(1, value)].into()),
-            Workload::TxnListAppend => {
+            Some(Workload::Kafka) => Op::Send { key: 0, message: value },
+            Some(Workload::TxnRwRegister) => {
+                Op::Txn([Micro::Read(0), Micro::Write(0, value), Micro::Write(1, value)].into())
+            }
+            Some(Workload::TxnListAppend) => {
                 Op::Txn([Micro::Read(0), Micro::Append(0, value), Micro::Append(1, value)].into())
             }
             _ => Op::Write { key: 0, value },
@@ -72,7 +74,7 @@ impl Attack {
     fn hold_up_each_call(&mut self, holdup: Holdup, mut calls: usize) {
         let mut requests = Requests { workload: self.workload(), value: 100 };
         let mut reads = vec![self.first_keys_read()];
-        if requests.workload == Workload::Kafka {
+        if requests.workload == Some(Workload::Kafka) {
             let assign = Op::Assign([0].into());
             for node in self.everybody() {
                 while self.ask_at(node, assign.clone()).is_some() {}

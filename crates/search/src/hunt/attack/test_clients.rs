@@ -13,21 +13,21 @@ const DELIVERY: Span = Span::millis(1);
 impl Attack {
     /// Reads at every node of a store, as the final reads of a schedule would. Those of a log are always scheduled.
     pub fn read_everywhere(&mut self) {
-        if self.workload() != Workload::Kafka {
+        if self.workload() != Some(Workload::Kafka) {
             for node in self.everybody() {
                 self.invoke_at(node, self.first_keys_read());
             }
         }
     }
 
-    pub(super) fn workload(&self) -> Workload {
+    pub(super) fn workload(&self) -> Option<Workload> {
         test_of(self.session.scenario()).expect("only the test of a lab has these aims").workload
     }
 
     pub(super) fn first_keys_read(&self) -> Op {
         match self.workload() {
-            Workload::Kafka => Op::Poll,
-            Workload::TxnRwRegister | Workload::TxnListAppend => Op::Txn([Micro::Read(0), Micro::Read(1)].into()),
+            Some(Workload::Kafka) => Op::Poll,
+            Some(Workload::TxnRwRegister | Workload::TxnListAppend) => Op::Txn([Micro::Read(0), Micro::Read(1)].into()),
             _ => Op::Get { key: 0 },
         }
     }

@@ -8,7 +8,7 @@ use crate::hunt::no_verdict::NoVerdict;
 use crate::hunt::silence::{self, Asker, Suspect, whole_seconds};
 use netsplit_analysis::replay::work;
 use netsplit_program::{LONGEST_WAIT, MustAnswer};
-use netsplit_run::program::maelstrom::{Op, Record, Repeater, Test, usual_timeout};
+use netsplit_run::program::maelstrom::{Op, Record, Repeater, Test};
 use netsplit_run::program::{self, Additions, with_must_answer, with_requests, with_time_limit};
 use netsplit_run::{Progress, Recorded, Scenario, Session, Tree, must_answer_of, open_to_judge};
 use netsplit_sim::{Dice, Intervention, Moment, NodeId, Planned, Seed, Span, Time};
@@ -126,7 +126,7 @@ impl Runner {
             }
         }
         let now = session.cursor().time;
-        let was_slow = now.since(end) >= Span::micros(usual_timeout(&ended.test));
+        let was_slow = now.since(end) >= Span::micros(ended.test.usual_timeout());
         (None, if was_slow { now } else { Time::ZERO })
     }
 
@@ -181,7 +181,7 @@ impl Runner {
     /// began to answer again.
     fn with_more_calm(&mut self, number: u64, ended: &Ended, answered_at: Time) -> Option<Option<Catch>> {
         // Clients must have given up the requests that the faults have lost.
-        let usual = Span::micros(ended.test.recovery.max(usual_timeout(&ended.test)));
+        let usual = Span::micros(ended.test.recovery.max(ended.test.usual_timeout()));
         let soon = (ended.calm_since + usual).max(answered_at);
         // A node that refuses requests does not tell how long it will do so.
         let late = soon.max(ended.calm_since + ended.patience);

@@ -173,7 +173,7 @@ impl Form {
     /// The options, or what is wrong with the first field that has a mistake.
     pub fn options(&self) -> Result<Options, Bilingual> {
         let mut test = Test::new(self.workload().unwrap_or(Workload::Echo));
-        test.set_workload(self.workload());
+        test.workload = self.workload();
         test.nodes = self.number(Field::Nodes, 1)?;
         test.concurrency = test.nodes * self.number(Field::Clients, 1)?;
         test.time_limit = u64::from(self.number(Field::TimeLimit, 1)?) * 1_000_000;

@@ -160,7 +160,7 @@ fn level(mut fields: Fields<'_, '_>, mut level: Level) -> Read<Level> {
     }
     for (nodes, clients) in &mut level.sizes {
         *clients = match test.concurrency {
-            _ if test.without_workload => 1,
+            _ if test.workload.is_none() => 1,
             0 => *nodes,
             given => given,
         };
@@ -183,7 +183,7 @@ fn check_level(level: &Level) -> Result<(), Bilingual> {
         return Err(told!("the aim {aim} needs {en} in `nemesis`", "目标 {aim} 要求 `nemesis` 中有 {zh}"));
     }
     if level.aims.contains(&Aim::Handovers)
-        && (level.options.test.workload != Workload::LinKv || !level.checks.has_leaders())
+        && (level.options.test.workload != Some(Workload::LinKv) || !level.checks.has_leaders())
     {
         return Err(told!(
             "the aim handovers needs the workload lin-kv, and `rules` or `elects-within`",
@@ -192,7 +192,7 @@ fn check_level(level: &Level) -> Result<(), Bilingual> {
     }
     let has_keys = matches!(
         level.options.test.workload,
-        Workload::LinKv | Workload::Kafka | Workload::TxnRwRegister | Workload::TxnListAppend
+        Some(Workload::LinKv | Workload::Kafka | Workload::TxnRwRegister | Workload::TxnListAppend)
     );
     if let Some(aim) = level.aims.iter().find(|aim| aim.makes_requests()).map(|aim| aim.name()) {
         if !has_keys {
@@ -249,7 +249,7 @@ fn options(fields: &mut Fields<'_, '_>, level: &mut Level) -> Read<()> {
 
 fn test(fields: &mut Fields<'_, '_>, test: &mut Test) -> Read<()> {
     if let Some(workload) = fields.read("workload", |it| choice(it, &workload_choices(), workload_name))? {
-        test.set_workload(workload);
+        test.workload = workload;
     }
     set(fields, "concurrency", &mut test.concurrency, count)?;
     set(fields, "time-limit", &mut test.time_limit, micros)?;
