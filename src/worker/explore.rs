@@ -104,7 +104,7 @@ pub fn explore(
     let alone = hunter.replay(0, &run)?;
     if let Some(caught) = hunter.among_branches().replay(0, &run)?.or(alone) {
         let mut gave_up = false;
-        let small = caught.shrink_with(&mut |shrinking| {
+        let small = caught.shrink(&mut |shrinking| {
             gave_up = shrinking.gave_up;
             // The way is the shortest already. Shrinking a branch could leave nothing of it, if the scenario fails by itself.
             caught.trunk.is_none()

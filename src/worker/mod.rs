@@ -138,10 +138,10 @@ fn hunt(mut hunt: Hunter, base: &Scenario, runs: u64, say: &Function) -> Result<
         let Some(caught) = caught else { continue };
         if is_first {
             // Stopping ends a worker at once, so the page gets a run that it can open before shrinking begins.
-            tell(say, &SearchReport::Caught(FoundRun::of(&caught, caught.shrink_with(&mut |_| false)?, true, base)));
+            tell(say, &SearchReport::Caught(FoundRun::of(&caught, caught.shrink(&mut |_| false)?, true, base)));
         }
         let mut gave_up = false;
-        let small = hunt.news_with(&caught, &mut |shrinking| {
+        let small = hunt.news(&caught, &mut |shrinking| {
             gave_up = shrinking.gave_up;
             if is_first && pace.is_due() {
                 tell(say, &SearchReport::Shrunk(shrinking.events));

@@ -2,8 +2,8 @@
 //! code, its JSON and the exports all show this one value.
 
 use crate::assumptions::{Assumption, Breach, breaches, is_taken_over};
-use crate::flaws::{self, FlawKind};
-use crate::transcript::{Summary, summary_with};
+use crate::flaws::{self, Flaw};
+use crate::transcript::{Summary, summary};
 use crate::{dropped, why};
 use netsplit_histories::verdict::{Budget, Level};
 use netsplit_run::transactions::PROMISED;
@@ -17,7 +17,7 @@ use std::fmt::{Display, Formatter, Result};
 /// The verdict on a run.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Conclusion {
-    flaws: Vec<(EventId, FlawKind)>,
+    flaws: Vec<(EventId, Flaw)>,
     /// The checks with a deadline that are among them, because they were not judged.
     open: Vec<&'static str>,
     /// Whether the scenario is there to show the first of them.
@@ -53,8 +53,8 @@ impl Conclusion {
     }
 
     fn of_whole_run(session: &dyn Session, promise: Option<&Judged>, until: Time) -> Conclusion {
-        let mut all = flaws::kinds(session, promise);
-        all.extend(flaws::unfinished_kind(session, until));
+        let mut all = flaws::flaws_given(session, promise);
+        all.extend(flaws::unfinished(session, until));
         let mut open = Vec::new();
         // Beside another flaw, an open check is no news: a find ends soon after its failure.
         if all.is_empty() {
@@ -64,7 +64,7 @@ impl Conclusion {
     }
 
     /// From all flaws of a run that was played as far as it should, or could.
-    pub fn of_flaws(session: &dyn Session, flaws: Vec<(EventId, FlawKind)>) -> Conclusion {
+    pub fn of_flaws(session: &dyn Session, flaws: Vec<(EventId, Flaw)>) -> Conclusion {
         let is_open = session.expectations().iter().any(|outcome| outcome.met.is_none());
         let (so_far, dropped) = (is_open.then_some(session.cursor().time), dropped::at_paused_nodes(session));
         Conclusion { so_far, dropped, ..Conclusion::new(session, flaws) }.given(session, &breaches(session))
@@ -74,7 +74,7 @@ impl Conclusion {
     /// A protocol with a rule switched off is not excused, nor is the failure that a scenario is there to show.
     #[must_use]
     pub fn given(self, session: &dyn Session, breaches: &[Breach]) -> Conclusion {
-        let failed = self.flaws.iter().filter(|(_, flaw)| flaw.is_refutation()).map(|(event, _)| *event).min();
+        let failed = self.flaws.iter().filter(|(_, flaw)| flaw.is_failure()).map(|(event, _)| *event).min();
         let is_taken_over = is_taken_over(session.scenario(), session.interventions());
         let is_start = |breach: &Breach| breach.assumption == Assumption::ReachableStart;
         let earlier = breaches.iter().filter(|breach| match failed {
@@ -134,11 +134,11 @@ impl Conclusion {
         let mut flaws = Vec::from_iter(judged.filter_map(|judged| flaws::broken_promise(session, &judged)));
         flaws.extend(flaws::broken_causal_convergence(session, budget));
         flaws.extend(flaws::broken_isolation(session, budget));
-        flaws.retain(|(_, flaw)| flaw.is_refutation());
+        flaws.retain(|(_, flaw)| flaw.is_failure());
         (!flaws.is_empty()).then(|| Conclusion::new(session, flaws))
     }
 
-    fn new(session: &dyn Session, flaws: Vec<(EventId, FlawKind)>) -> Conclusion {
+    fn new(session: &dyn Session, flaws: Vec<(EventId, Flaw)>) -> Conclusion {
         let expect = &session.scenario().expect;
         let expected = flaws.first().is_some_and(|(_, flaw)| expect.iter().any(|it| announces(it, flaw)));
         Conclusion {
@@ -169,21 +169,20 @@ impl Conclusion {
     /// code. `doubt` says why the replay shows nothing.
     #[must_use]
     pub fn of_replay(mut self, doubt: Option<(EventId, Bilingual)>) -> Conclusion {
-        self.flaws.retain(|(_, flaw)| !matches!(flaw, FlawKind::Expectation(_)));
-        self.flaws.extend(doubt.map(|(event, why)| (event, FlawKind::OtherRun(why))));
+        self.flaws.retain(|(_, flaw)| !matches!(flaw, Flaw::Expectation(_)));
+        self.flaws.extend(doubt.map(|(event, why)| (event, Flaw::OtherRun(why))));
         Conclusion { so_far: None, ..self }
     }
 
     /// The summary of the run that was judged. It does not look for the flaws again, which can take long.
     pub fn summary(&self, session: &dyn Session) -> Summary {
-        let flaws = self.flaws.iter().map(|(event, kind)| (*event, kind.clone().into())).collect();
         let mut open = self.open.clone();
         if flaws::blind_check(session).is_some() {
             // Ghost variables can carry what one check has read to all others.
             let design = netsplit_run::script::design(session.scenario());
             open.extend(design.iter().flat_map(|design| &design.invariants).map(|invariant| invariant.name));
         }
-        Summary { open, ..summary_with(session, flaws) }
+        Summary { open, ..summary(session, self.flaws.clone()) }
     }
 
     /// Whether the run holds; nothing if that is unknown.
@@ -201,8 +200,8 @@ impl Conclusion {
     }
 
     /// The flaws that are known to be wrong, the worst first.
-    fn failures(&self) -> impl Iterator<Item = &FlawKind> {
-        self.flaws.iter().map(|(_, flaw)| flaw).filter(|flaw| flaw.is_refutation())
+    fn failures(&self) -> impl Iterator<Item = &Flaw> {
+        self.flaws.iter().map(|(_, flaw)| flaw).filter(|flaw| flaw.is_failure())
     }
 
     /// The sentences of all flaws, on one line.
@@ -215,12 +214,12 @@ impl Conclusion {
     /// The name by which [`why::Failure::named`] finds the worst failure. A missed expectation has none.
     pub fn failure_name(&self) -> Option<&'static str> {
         match self.failures().next()? {
-            FlawKind::Invariant(name) => Some(name),
-            FlawKind::Consistency(level) => Some(level.name()),
-            FlawKind::CausalConvergence => Some(netsplit_histories::causal::CONVERGENCE),
-            FlawKind::Isolation => Some(PROMISED.name()),
-            FlawKind::ScriptIsolation(isolation) => Some(isolation.name()),
-            FlawKind::Deadlock => Some(why::DEADLOCK),
+            Flaw::Invariant(name) => Some(name),
+            Flaw::Consistency(level) => Some(level.name()),
+            Flaw::CausalConvergence => Some(netsplit_histories::causal::CONVERGENCE),
+            Flaw::Isolation => Some(PROMISED.name()),
+            Flaw::ScriptIsolation(isolation) => Some(isolation.name()),
+            Flaw::Deadlock => Some(why::DEADLOCK),
             _ => None,
         }
     }
@@ -238,7 +237,7 @@ impl Conclusion {
     /// Adds the keys `verdict` and `flaws` to a JSON object, `remark` if requests were dropped at a paused node, and
     /// `broken_assumptions` if there are any.
     pub fn added_to(&self, mut object: Value) -> Value {
-        let one = |(event, flaw): &(EventId, FlawKind)| json!({ "kind": flaw.name(), "event": event, "text": flaw.localise().en });
+        let one = |(event, flaw): &(EventId, Flaw)| json!({ "kind": flaw.kind(), "event": event, "text": flaw.localise().en });
         object["verdict"] = self.word().into();
         object["flaws"] = self.flaws.iter().map(one).collect();
         self.dropped.iter().for_each(|said| object["remark"] = said.as_str().into());
@@ -251,13 +250,13 @@ impl Conclusion {
 }
 
 /// Whether an expectation says that the run has this flaw.
-fn announces(expectation: &Expectation, flaw: &FlawKind) -> bool {
+fn announces(expectation: &Expectation, flaw: &Flaw) -> bool {
     fn implies(stronger: Level, weaker: Level) -> bool {
         stronger == weaker || stronger.implies().iter().any(|next| implies(*next, weaker))
     }
     match (expectation, flaw) {
-        (Expectation::Violated(expected), FlawKind::Invariant(name)) => expected == name,
-        (Expectation::Consistent(expected, false), FlawKind::Consistency(promise)) => implies(*promise, *expected),
+        (Expectation::Violated(expected), Flaw::Invariant(name)) => expected == name,
+        (Expectation::Consistent(expected, false), Flaw::Consistency(promise)) => implies(*promise, *expected),
         _ => false,
     }
 }

@@ -1,5 +1,9 @@
-//! Analyses of runs: performance, causes, comparisons, sweeps over seeds and parameters, transcripts and lessons. Every
-//! module sees a run through [`netsplit_run::Session`], and reaches further details only through
+//! Analyses of a run: its flaws and its verdict, the story of a failure, pictures, performance, comparisons and transcripts.
+//!
+//! [`flaws`] lists what is wrong with a run, [`Conclusion`] is its verdict, and [`why`] explains a failure. [`replay`] and
+//! [`steps`] play a run again, also with changes; the searches of `netsplit-search` build on them.
+//!
+//! Every module sees a run through [`netsplit_run::Session`], and reaches further details only through
 //! [`recorded`](netsplit_run::Session::recorded).
 
 pub mod assumptions;

@@ -1,6 +1,6 @@
 //! Replays a run for a search, and measures the work that a run takes.
 
-use crate::flaws::{Flaw, FlawKind, kinds, unfinished_kind};
+use crate::flaws::{Flaw, flaws, unfinished};
 use crate::tolerance::excess::is_out_of_order;
 use netsplit_run::session::{Progress, Recorded, Session};
 use netsplit_run::{Scenario, program};
@@ -45,8 +45,11 @@ pub enum Judge {
 /// What came of replaying a run.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Replay {
+    /// When it showed what is looked for, if it did.
     pub at: Option<Time>,
+    /// The number of events that were played.
     pub events: u32,
+    /// The [`work`] that this took.
     pub work: u64,
     /// The most nodes that were crashed or paused at once.
     pub(super) down: usize,
@@ -93,34 +96,27 @@ fn most_down(trace: &Trace) -> usize {
     most
 }
 
-/// Plays a run, and says when it has this flaw, if that is its first. The events are taken from `budget`.
-pub fn fails_at(session: &mut dyn Session, flaw: &Flaw, budget: &mut u32) -> Option<Time> {
-    let failure = failure_of(session, flaw, *budget);
-    *budget = budget.saturating_sub(session.cursor().events);
-    failure.map(|(at, _)| at)
-}
-
-/// Like [`fails_at`], with the flaw's kind.
-pub fn failure_of(session: &mut dyn Session, flaw: &Flaw, budget: u32) -> Option<(Time, FlawKind)> {
+/// Plays at most `budget` events of a run, and says when it has this flaw, if that is its first.
+pub fn fails_at(session: &mut dyn Session, flaw: &Flaw, budget: u32) -> Option<Time> {
     let judge = if flaw.is_final() { Judge::Invariants } else { Judge::Everything };
-    let (event, kind) = first_flaw_kind(session, budget, judge).0?;
+    let (event, first) = first_flaw(session, budget, judge).0?;
     let at = session.trace().event(event)?.at;
-    (Flaw::from(kind.clone()) == *flaw).then_some((at, kind))
+    (first == *flaw).then_some(at)
 }
 
-/// Plays a run to its first flaw. The second value says whether the verdict is unknown.
-pub fn first_flaw_kind(session: &mut dyn Session, budget: u32, judge: Judge) -> (Option<(EventId, FlawKind)>, bool) {
+/// Plays a run to its end or its first violation, at most `budget` events, and gives its first flaw.
+/// The second value says whether the verdict is unknown.
+pub fn first_flaw(session: &mut dyn Session, budget: u32, judge: Judge) -> (Option<(EventId, Flaw)>, bool) {
     let until = session.scenario().until;
     match session.advance(until, budget) {
         Progress::Violated if crate::flaws::doubt(session).is_some() => (None, true),
         Progress::Violated => {
             let first = session.violations().first();
-            (first.map(|violation| (violation.event, FlawKind::Invariant(violation.invariant))), false)
+            (first.map(|violation| (violation.event, Flaw::Invariant(violation.invariant))), false)
         }
-        Progress::Full => (unfinished_kind(session, until), false),
+        Progress::Full => (unfinished(session, until), false),
         Progress::Reached if judge == Judge::Everything => {
-            let (failures, unknown): (Vec<_>, Vec<_>) =
-                kinds(session, None).into_iter().partition(|(_, it)| it.is_refutation());
+            let (failures, unknown): (Vec<_>, Vec<_>) = flaws(session).into_iter().partition(|(_, it)| it.is_failure());
             let undecided = failures.is_empty() && !unknown.is_empty();
             (failures.into_iter().next(), undecided)
         }

@@ -100,13 +100,9 @@ impl Transcript {
         Transcript { operations, invoked, answered }
     }
 
-    /// An event. The cursor must be right after it, for what it says of the network and of a script's output.
-    pub fn tell(&self, session: &dyn Session, event: EventId) -> Told {
-        self.tell_with(session, event, None)
-    }
-
-    /// The same, with the bodies of its messages if they are given.
-    fn tell_with(&self, session: &dyn Session, event: EventId, bodies: Option<&Bodies>) -> Told {
+    /// An event, with the bodies of its messages if they are given. The cursor must be right after it, for what it says of the
+    /// network and of a script's output.
+    pub fn tell(&self, session: &dyn Session, event: EventId, bodies: Option<&Bodies>) -> Told {
         let Some(row) = session.trace().event(event) else { return Told::default() };
         let violations = session.violations().iter().filter(|violation| violation.event == event);
         let sentence = narrate(session, event, |span| span.to_string()).map(|told| told.sentence().en);
@@ -175,48 +171,32 @@ impl Told {
     }
 }
 
-/// Tells a whole run, from its beginning to the cursor, event by event. The cursor ends where it was.
-pub fn tell<E>(session: &mut dyn Session, out: impl FnMut(&Told) -> Result<(), E>) -> Result<(), E> {
-    with_bodies::tell_run(session, None, out)
-}
-
-/// For `internal`.
-pub use with_bodies::{tell_event, tell_run};
-
-pub(crate) mod with_bodies {
-    use super::{Bodies, EventId, Session, Told, Transcript};
-
-    /// [`Transcript::tell`], with the bodies of messages if they are given.
-    pub fn tell_event(transcript: &Transcript, session: &dyn Session, event: EventId, bodies: Option<&Bodies>) -> Told {
-        transcript.tell_with(session, event, bodies)
+/// Tells a whole run, from its beginning to the cursor, event by event, with the bodies of messages if they are given. The cursor
+/// ends where it was.
+pub fn tell_run<E>(
+    session: &mut dyn Session,
+    bodies: Option<&Bodies>,
+    mut out: impl FnMut(&Told) -> Result<(), E>,
+) -> Result<(), E> {
+    let end = session.cursor();
+    let transcript = Transcript::of(session);
+    for event in (0..end.events).map(EventId) {
+        session.seek(event.0 + 1);
+        out(&transcript.tell(session, event, bodies))?;
     }
-
-    /// [`super::tell`], with the bodies of messages if they are given.
-    pub fn tell_run<E>(
-        session: &mut dyn Session,
-        bodies: Option<&Bodies>,
-        mut out: impl FnMut(&Told) -> Result<(), E>,
-    ) -> Result<(), E> {
-        let end = session.cursor();
-        let transcript = Transcript::of(session);
-        for event in (0..end.events).map(EventId) {
-            session.seek(event.0 + 1);
-            out(&transcript.tell_with(session, event, bodies))?;
-        }
-        session.seek_time(end.time);
-        Ok(())
-    }
+    session.seek_time(end.time);
+    Ok(())
 }
 
 /// A whole run as text, up to the cursor, with its summary.
 pub fn text(session: &mut dyn Session) -> String {
     let mut text = String::new();
-    let told: Result<(), std::convert::Infallible> = tell(session, |told| {
+    let told: Result<(), std::convert::Infallible> = tell_run(session, None, |told| {
         text.extend([told.text().as_str(), "\n"]);
         Ok(())
     });
     told.unwrap_or_else(|never| match never {});
-    text.extend([summary(session).text().as_str()]);
+    text.extend([summary(session, flaws(session)).text().as_str()]);
     text
 }
 
@@ -329,13 +309,8 @@ fn violated(session: &dyn Session, violation: &Violation) -> Violated {
     }
 }
 
-/// How a run ended.
-pub fn summary(session: &dyn Session) -> Summary {
-    summary_with(session, flaws(session))
-}
-
-/// The same with flaws that are known already.
-pub(crate) fn summary_with(session: &dyn Session, flaws: Vec<(EventId, Flaw)>) -> Summary {
+/// How a run with these [`flaws`] ended.
+pub fn summary(session: &dyn Session, flaws: Vec<(EventId, Flaw)>) -> Summary {
     let cursor = session.cursor();
     let found = |name| session.violations().iter().find(|violation| violation.invariant == name);
     let invariants = session
@@ -406,11 +381,6 @@ fn isolation(session: &dyn Session) -> Option<String> {
 }
 
 impl Summary {
-    /// Whether nothing was violated, all that was expected came, and clients saw what they were promised.
-    pub fn all_well(&self) -> bool {
-        self.flaws.is_empty()
-    }
-
     /// The last lines of a transcript: `hash HEX events N time T`, each measure, each expectation, each
     /// invariant.
     pub fn text(&self) -> String {

@@ -4,16 +4,17 @@
 //! is refused here too.
 
 use crate::curve::curves;
-use crate::flaws::{FlawKind, kinds, unfinished};
+use crate::flaws::{Flaw, flaws, unfinished};
 use crate::performance::distribution::Distribution;
 use crate::performance::figure::{FIGURES, Figure, Unit};
-use crate::performance::{measure, report::field};
+use crate::performance::measure;
 use netsplit_run::check::Unplayable;
 use netsplit_run::file::{self, Unsettable};
 use netsplit_run::model::Scenario;
 use netsplit_run::open::open_unhashed;
 use netsplit_run::session::{Progress, Session};
 use netsplit_sim::Span;
+use netsplit_text::cell;
 use netsplit_text::{Bilingual, Localise, told};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -45,7 +46,7 @@ pub struct Variation {
     /// What came of each run, by its number.
     played: Vec<Option<Vec<Option<u64>>>>,
     /// The worst failure of each run that has one, by its number.
-    failures: BTreeMap<usize, FlawKind>,
+    failures: BTreeMap<usize, Flaw>,
 }
 
 /// A figure that is taken of each run.
@@ -299,7 +300,7 @@ impl Variation {
         for (name, value, figure, numbers) in self.each() {
             let unit = figure.unit();
             let plain = |number: Option<u64>| number.map_or_else(String::new, |number| unit.plain(number));
-            let heads = [field(name), field(&self.plan.key), field(value), figure.name().into()];
+            let heads = [cell(name), cell(&self.plan.key), cell(value), figure.name().into()];
             let count = numbers.count().to_string();
             let rest = [numbers.mean(), numbers.min(), numbers.percentile(500), numbers.percentile(950), numbers.max()];
             text.push_str(&format!("{},{},{count},{}\n", heads.join(","), unit.name(), rest.map(plain).join(",")));
@@ -319,7 +320,7 @@ impl Variation {
             };
             json!({ "run": run, "value": value, "figure": figure.name(), "unit": unit, "numbers": numbers.numbers() })
         };
-        let failed = |(run, failure): (&usize, &FlawKind)| {
+        let failed = |(run, failure): (&usize, &Flaw)| {
             let (run, value, seed) = self.setting_of(*run);
             json!({ "run": run, "value": value, "seed": seed, "text": failure.localise().en })
         };
@@ -336,9 +337,9 @@ impl Variation {
 }
 
 /// The worst failure of a run at its end. What its scenario expects was meant for other values and another seed.
-fn failure(session: &dyn Session) -> Option<FlawKind> {
-    let mut flaws = kinds(session, None).into_iter().map(|(_, flaw)| flaw);
-    flaws.find(|flaw| flaw.is_refutation() && !matches!(flaw, FlawKind::Expectation(_)))
+fn failure(session: &dyn Session) -> Option<Flaw> {
+    let mut flaws = flaws(session).into_iter().map(|(_, flaw)| flaw);
+    flaws.find(|flaw| flaw.is_failure() && !matches!(flaw, Flaw::Expectation(_)))
 }
 
 /// The values of a list such as `1ms,2ms,["150ms", "300ms"]`: commas within brackets and quotes separate nothing.

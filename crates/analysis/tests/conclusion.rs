@@ -1,7 +1,7 @@
 //! The one verdict on a run.
 
 use netsplit_analysis::Conclusion;
-use netsplit_analysis::flaws::{DEADLOCK, Flaw, FlawKind, binding_promise};
+use netsplit_analysis::flaws::{Flaw, binding_promise};
 use netsplit_run::{Progress, Scenario, Session, file, gallery, open};
 use netsplit_sim::{EventId, Intervention, NodeId, Span, Time};
 
@@ -35,17 +35,17 @@ fn a_broken_promise_is_told_as_broken() {
         "{:?}",
         conclusion.reasons()
     );
-    let deadlock = Flaw::Expectation(DEADLOCK.to_owned()).to_string();
+    let deadlock = Flaw::Deadlock.to_string();
     assert!(deadlock.starts_with("deadlock: a request waits"), "{deadlock}");
 }
 
 #[test]
 fn what_is_undecided_neither_holds_nor_fails_and_hides_no_failure() {
     let session = played(file::parse("protocol = 'ping'\nuntil = '1ms'").expect("a scenario"));
-    let undecided = (EventId(0), FlawKind::UndecidedConsistency(netsplit_histories::verdict::Level::Causal));
+    let undecided = (EventId(0), Flaw::UndecidedConsistency(netsplit_histories::verdict::Level::Causal));
     let unknown = Conclusion::of_flaws(&*session, vec![undecided.clone()]);
     assert_eq!((unknown.holds(), unknown.word(), unknown.is_well()), (None, "unknown", false));
-    let failed = Conclusion::of_flaws(&*session, vec![undecided, (EventId(0), FlawKind::Isolation)]);
+    let failed = Conclusion::of_flaws(&*session, vec![undecided, (EventId(0), Flaw::Isolation)]);
     assert_eq!((failed.holds(), failed.failure_name()), (Some(false), Some("snapshot-isolation")));
 }
 

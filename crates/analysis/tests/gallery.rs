@@ -2,7 +2,7 @@
 //! A further check belongs here, and not in a loop of its own.
 
 use crate::golden::GoldenFiles;
-use netsplit_analysis::flaws::binding_promise;
+use netsplit_analysis::flaws::{binding_promise, flaws};
 use netsplit_analysis::why::Failure;
 use netsplit_analysis::{Conclusion, narrate, transcript};
 use netsplit_run::verdicts::judge;
@@ -146,7 +146,7 @@ fn no_delivery_is_silent(name: &str, session: &dyn Session, seen: &mut Seen) {
 }
 
 fn skipping_implied_models_changes_no_verdict(name: &str, session: &dyn Session, seen: &mut Seen) {
-    let lines = transcript::summary(session).history;
+    let lines = transcript::summary(session, flaws(session)).history;
     judge(session.about(), &session.history(), JUDGED_WITHIN, |judged| {
         let holds = lines.iter().any(|line| line == judged.level.name());
         assert_eq!(holds, judged.holds() == Some(true), "{name}: {lines:?}");

@@ -4,6 +4,7 @@
 //! - `runs.txt`: a line for each scenario, with its events, its hash, and its verdicts;
 //! - `transcripts/`: for each protocol its calm scenario and its shortest one, not counting the intro, told event by event.
 
+use netsplit_analysis::flaws::flaws;
 use netsplit_analysis::transcript;
 use netsplit_run::{Progress, Session, gallery, open};
 use netsplit_sim::{Span, Time};
@@ -54,7 +55,7 @@ fn play(session: &mut dyn Session, until: Time, events: u32) {
 
 /// `501 events, hash 50e975d695c9f50f, violates election-safety at #45, not linearizable: ...`.
 fn verdicts(session: &dyn Session) -> String {
-    let summary = transcript::summary(session);
+    let summary = transcript::summary(session, flaws(session));
     let mut text = format!("{} events, hash {:016x}", summary.events, summary.hash);
     for violated in summary.invariants.iter().filter_map(|(_, violated)| violated.as_ref()) {
         text.push_str(&format!(", violates {} at #{}", violated.invariant, violated.event));

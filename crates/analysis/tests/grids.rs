@@ -11,7 +11,12 @@ fn at(scenario: &str, millis: u64) -> Box<dyn Session> {
 }
 
 fn text(session: &dyn Session) -> String {
-    own(session).expect("a picture").text(session.names()).into_iter().map(|line| line.en + "\n").collect()
+    own(session, &mut Default::default())
+        .expect("a picture")
+        .text(session.names())
+        .into_iter()
+        .map(|line| line.en + "\n")
+        .collect()
 }
 
 #[test]

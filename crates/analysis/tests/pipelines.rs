@@ -19,7 +19,12 @@ fn at(protocol: &str, scenario: &str, millis: u64) -> Box<dyn Session> {
 
 fn text(protocol: &str, scenario: &str, millis: u64) -> Vec<String> {
     let session = at(protocol, scenario, millis);
-    own(&*session).expect("a picture").text(session.names()).into_iter().map(|line| line.en).collect()
+    own(&*session, &mut Default::default())
+        .expect("a picture")
+        .text(session.names())
+        .into_iter()
+        .map(|line| line.en)
+        .collect()
 }
 
 fn values<'a>(items: impl Iterator<Item = &'a Item>) -> Vec<String> {
@@ -43,7 +48,7 @@ fn every_pipeline_shows_what_the_nodes_hold_after_every_event() {
         for (name, mut session) in sessions(protocol) {
             while session.step() && session.cursor().time <= session.scenario().until {
                 let place = format!("{protocol}/{name} after {} events", session.cursor().events);
-                let picture = own(&*session).expect(&place);
+                let picture = own(&*session, &mut Default::default()).expect(&place);
                 assert!(!picture.caption.en.contains("of the script"), "{place}: {}", picture.caption.en);
                 let Body::Pipeline(pipeline) = &picture.body else { panic!("{place} has no pipeline") };
                 assert!(pipeline.stages[0].contains(&client(&*session)), "{place}");

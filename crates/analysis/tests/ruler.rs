@@ -16,11 +16,18 @@ fn played(name: &str, millis: u64) -> Box<dyn Session> {
 }
 
 fn lines(session: &dyn Session) -> Vec<String> {
-    own(session).expect("it has a picture").text(session.names()).into_iter().map(|line| line.en).collect()
+    own(session, &mut Default::default())
+        .expect("it has a picture")
+        .text(session.names())
+        .into_iter()
+        .map(|line| line.en)
+        .collect()
 }
 
 fn ruler(session: &dyn Session) -> Ruler {
-    let Some(Body::Ruler(ruler)) = own(session).map(|picture| picture.body) else { panic!("it is a ruler") };
+    let Some(Body::Ruler(ruler)) = own(session, &mut Default::default()).map(|picture| picture.body) else {
+        panic!("it is a ruler")
+    };
     ruler
 }
 

@@ -65,7 +65,10 @@ fn told(session: &dyn Session) -> Vec<String> {
 
 fn drawn(session: &dyn Session) -> Vec<String> {
     let logs = Logs::of(session, session.names(), &mut BeforeCrashes::default());
-    let lines = logs.map_or_else(|| own(session).unwrap().text(session.names()), |it| it.text(session.names()));
+    let lines = logs.map_or_else(
+        || own(session, &mut Default::default()).unwrap().text(session.names()),
+        |it| it.text(session.names()),
+    );
     lines.into_iter().map(|line| line.en).collect()
 }
 

@@ -48,7 +48,7 @@ fn conditions(text: &str, json: bool, session: &mut dyn Session, out: &mut impl 
     let found = matches(&query, session);
     for event in &found {
         session.seek(event.0 + 1);
-        let told = transcript.tell(session, *event);
+        let told = transcript.tell(session, *event, None);
         if json {
             writeln!(out, "{}", json!(told))?;
         } else {

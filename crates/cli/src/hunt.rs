@@ -11,7 +11,8 @@ use netsplit_analysis::{find_error, find_remark};
 use netsplit_run::check::check;
 use netsplit_run::program::{self, with_checks};
 use netsplit_run::{Capabilities, Scenario, Unplayable, names};
-use netsplit_search::hunt::{Catch, Covered, FaultBudget, Hunter, Shrinking, Small, Tally, Wanted, needed_faults};
+use netsplit_search::hunt::{Catch, Covered, FaultBudget, Hunter, Small, Tally, Wanted, needed_faults};
+use netsplit_search::shrink::Shrinking;
 use netsplit_search::space::MOST_NODES;
 use netsplit_search::sweep::link_to;
 use serde_json::json;
@@ -168,14 +169,14 @@ fn go_on(
         if is_first {
             // Shrinking can take minutes, and somebody may kill the hunt meanwhile.
             if how.save.is_some() && !how.no_shrink {
-                tell(News::Unshrunk(caught.shrink_with(&mut |_| false)?.into()));
+                tell(News::Unshrunk(caught.shrink(&mut |_| false)?.into()));
             }
             tell(News::First(caught.subject(), caught.number, caught.events));
         }
         let mut gave_up = false;
         // The first find is worth shrinking beyond a time limit that nobody has asked for.
         let may_overrun = is_first && how.time.is_none();
-        let small = hunter.news_with(&caught, &mut |shrinking| {
+        let small = hunter.news(&caught, &mut |shrinking| {
             if is_first {
                 tell(News::Shrinking(caught.subject(), shrinking));
             }

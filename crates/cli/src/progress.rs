@@ -1,7 +1,7 @@
 //! Progress on standard error: a bar for seeds, solutions or simulated time, and a line while a find is shrunk or retested.
 
 use crate::remark;
-use netsplit_search::hunt::Shrinking;
+use netsplit_search::shrink::Shrinking;
 use std::io::{IsTerminal, Write};
 use std::time::{Duration, Instant};
 

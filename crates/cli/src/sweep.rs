@@ -122,7 +122,7 @@ fn run(
             // The other seeds and the shrinking can take hours, and somebody may kill the sweep meanwhile.
             if nth == 0
                 && how.save.is_some()
-                && let Ok(link) = sweep::link_with(&sweep.base, failed.failure.seed, sweep.as_written, &mut |_| false)
+                && let Ok(link) = sweep::link(&sweep.base, failed.failure.seed, sweep.as_written, &mut |_| false)
             {
                 let _is_reported_with_the_shrunk_run = save(&restored(link, sweep, stated), how);
             }
@@ -175,7 +175,7 @@ fn link(
     let mut report = Status::on_a_terminal();
     let mut gave_up = false;
     let is_unwanted = terminal::is_closed() && how.save.is_none();
-    let link = sweep::link_with(&sweep.base, seed, sweep.as_written, &mut |shrinking| {
+    let link = sweep::link(&sweep.base, seed, sweep.as_written, &mut |shrinking| {
         report.show_shrinking(shrinking);
         let is_enough = how.no_shrink || is_unwanted || patience.is_interrupted();
         gave_up = shrinking.gave_up || is_enough;

@@ -150,7 +150,7 @@ fn entry(session: &dyn Session, node: NodeId, shape: &Shape) -> String {
 }
 
 fn state(session: &dyn Session, transcript: &Transcript, event: EventId, index: u32, nodes: &[String]) -> String {
-    let told = transcript.tell(session, event);
+    let told = transcript.tell(session, event, None);
     let name = |node: NodeId| session.names().get(node.index()).map_or("", String::as_str);
     let mail = session.in_flight();
     let mail = mail.iter().map(|mail| {

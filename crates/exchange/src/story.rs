@@ -1,6 +1,6 @@
 //! The input and output of every exporter: part of a run with each event described, and the exported file.
 
-use netsplit_analysis::transcript::{Told, Transcript, tell_event};
+use netsplit_analysis::transcript::{Told, Transcript};
 use netsplit_analysis::{Bodies, Conclusion};
 use netsplit_run::Session;
 use netsplit_sim::trace::{EventRow, Fate, MessageRow};
@@ -87,7 +87,7 @@ impl<'a> Story<'a> {
         let mut told = Vec::with_capacity(events.len());
         for event in events.clone().map(EventId) {
             session.seek(event.0 + 1);
-            told.push(tell_event(&transcript, session, event, bodies.as_ref()));
+            told.push(transcript.tell(session, event, bodies.as_ref()));
         }
         Story { session, events, told, wanted, conclusion, bodies }
     }

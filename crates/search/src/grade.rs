@@ -275,7 +275,7 @@ impl Solution {
         // The page finds the gallery's exercises by their name. The link to any other must hold all of it.
         catch.trunk = (!self.in_gallery).then(|| Scenario { seed: catch.scenario.seed, ..own.clone() });
         let mut gave_up = false;
-        let small = catch.shrink_with(&mut |state| {
+        let small = catch.shrink(&mut |state| {
             gave_up = shrinks && state.gave_up;
             shrinks
         })?;

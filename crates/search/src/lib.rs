@@ -1,10 +1,11 @@
 //! Searches for a run that fails or that meets a condition. docs/searching.md says what the results prove.
 //!
-//! A [`hunt`] plays whole runs on the simulated network and uses their coverage to choose the next. An exploration of
-//! the state [`space`] visits every order of events within bounds.
+//! A [`sweep`] plays one run for each seed. A [`hunt`] uses the coverage of its runs to choose the next. An exploration of the
+//! state [`space`] visits every order of events within bounds. [`shrink`] reduces a find to what its failure needs, [`retest`]
+//! tries it on changed code, and [`grade`] searches an answer to an exercise or a lab for failures.
 //!
-//! Neither depends on a particular protocol or reads a clock: the caller runs one turn at a time and decides when to
-//! stop. Only [`space::shared`] starts threads, and only on request.
+//! No search depends on a particular protocol or reads a clock: the caller decides when to stop. Only sweeps and
+//! [`space::shared`] start threads, and only on request.
 
 pub mod grade;
 pub mod hunt;

@@ -205,7 +205,7 @@ fn what_a_hunt_finds_within_the_limits_an_exploration_finds() {
         let budget = "crash,lost,late,twice,early".parse().unwrap();
         let mut hunter = Hunter::new(scenario.clone(), None, 0, 1).unwrap().with_only(budget);
         let Some(caught) = (0..30).find_map(|_| hunter.turn().unwrap()) else { continue };
-        let small = caught.shrink_with(&mut |_| true).unwrap().scenario;
+        let small = caught.shrink(&mut |_| true).unwrap().scenario;
         let mut session = open(small.clone()).unwrap();
         session.advance(small.until, u32::MAX);
         assert_eq!(session.violations()[0].invariant, "probe", "seed {seed}");

@@ -143,10 +143,10 @@ op = { command = { value = "D" } }
 #[test]
 fn a_long_find_loses_its_heartbeats_unless_the_scenario_bounds_delays() {
     let (mut hunter, catch) = long_catch("");
-    let find = hunter.news(&catch).unwrap().unwrap();
+    let find = hunter.news(&catch, &mut |_| true).unwrap().unwrap();
     assert!(catch.events > 200 && find.events <= 12, "{} events became {}", catch.events, find.events);
 
     let (mut hunter, catch) = long_catch("\n[tolerates]\ndelay = \"100ms\"\n");
-    let find = hunter.news(&catch).unwrap().unwrap();
+    let find = hunter.news(&catch, &mut |_| true).unwrap().unwrap();
     assert!(!file::print(&find.scenario).contains("by-hand"));
 }

@@ -6,7 +6,7 @@ use netsplit_analysis::replay::Replay;
 use netsplit_run::link::decode;
 use netsplit_run::{Scenario, Tree, Verdict, catalogue, gallery, open, open_link};
 use netsplit_search::hunt::{Catch, FaultKind, Hunter, Small, Wanted, effort_to_find};
-use netsplit_search::shrink::{shrink_with, smallest_with};
+use netsplit_search::shrink::{Scope, shrink, smallest};
 use netsplit_sim::trace::{Fate, MessageRow};
 use netsplit_sim::{Fork, Intervention, Moment, NodeId, Planned, Seed, Span, Target, Time};
 
@@ -62,7 +62,7 @@ fn a_catch_is_a_link_to_a_small_run_that_violates_the_same_invariant() {
     {
         let caught = first(Hunter::new(broken(protocol, bug), None, 0, 1).expect("it can be played"), 200);
         assert_eq!(caught.flaw, Some(Flaw::Invariant(invariant)), "{protocol}");
-        let small = caught.shrink().expect("it can be played");
+        let small = caught.shrink(&mut |_| true).expect("it can be played");
         assert!(small.scenario.timeline.len() <= caught.scenario.timeline.len());
         let opened = open_link(&decode(&small.link).expect("a link")).expect("it can be played");
         assert_eq!(opened.verdict, Verdict::Verified);
@@ -79,7 +79,7 @@ fn a_condition_is_hunted_as_well() {
     let caught =
         first(Hunter::new(base, Some(Wanted { text: text.clone(), query }), 0, 1).expect("it can be played"), 100);
     assert_eq!((caught.flaw.clone(), caught.subject()), (None, text));
-    assert!(caught.shrink().expect("it can be played").events > 0);
+    assert!(caught.shrink(&mut |_| true).expect("it can be played").events > 0);
 }
 
 #[test]
@@ -118,7 +118,7 @@ fn a_run_has_no_other_faults_than_its_budget_allows() {
 fn lost_disks_and_too_many_liars_break_what_does_not_tolerate_them() {
     for (protocol, budget, kind) in [("paxos", "wipe", FaultKind::Wipe), ("pbft", "liar=2", FaultKind::Lie)] {
         let hunt = Hunter::new(calm(protocol), None, 0, 1).unwrap().with_only(budget.parse().unwrap());
-        let small = first(hunt, 1_000).shrink().unwrap();
+        let small = first(hunt, 1_000).shrink(&mut |_| true).unwrap();
         assert!(small.scenario.timeline.iter().any(|it| FaultKind::of(&it.what) == Some(kind)), "{protocol}");
     }
 }
@@ -129,9 +129,9 @@ fn a_find_among_branches_is_the_scenario_itself_with_interventions() {
         let base = broken(protocol, bug);
         let mut hunt = Hunter::new(base.clone(), None, 0, 1).unwrap().among_branches();
         let caught = catches(&mut hunt, 800_000).next().unwrap();
-        let small = hunt.news(&caught).unwrap().unwrap();
+        let small = hunt.news(&caught, &mut |_| true).unwrap().unwrap();
         assert!(small.is_branch && small.events < 500, "{protocol}: {} events", small.events);
-        assert!(hunt.news(&caught).unwrap().is_none(), "it is told once");
+        assert!(hunt.news(&caught, &mut |_| true).unwrap().is_none(), "it is told once");
         let link = decode(&small.link).unwrap();
         assert_eq!(
             (&link.scenario.timeline, &link.scenario.workload, link.scenario.seed),
@@ -177,7 +177,8 @@ fn a_find_loses_the_long_pause_before_its_first_fault() {
     let text = "protocol = 'raft'\nuntil = '60s'\n[[timeline]]\nat = '50s'\ncrash = 'n1'";
     let late = netsplit_run::file::parse(text).unwrap();
     let wanted = Some(Wanted::read("event crash", &late).unwrap().unwrap());
-    let small = Catch { number: 0, flaw: None, scenario: late, events: 0, wanted, trunk: None }.shrink().unwrap();
+    let small =
+        Catch { number: 0, flaw: None, scenario: late, events: 0, wanted, trunk: None }.shrink(&mut |_| true).unwrap();
     assert!(small.scenario.timeline.len() == 1 && small.events < 200, "{} events", small.events);
 }
 
@@ -185,7 +186,8 @@ fn a_find_loses_the_long_pause_before_its_first_fault() {
 fn a_find_in_which_every_fault_changes_the_timing_becomes_small() {
     let mut hunt = Hunter::new(broken("raft", "commit-older-terms"), None, 1, 1_009).unwrap().among_branches();
     let caught = catches(&mut hunt, 2_400_000).find(|it| it.scenario.timeline.len() > 300).unwrap();
-    let (before, after) = (&caught.scenario.timeline, hunt.news(&caught).unwrap().unwrap().scenario.timeline);
+    let (before, after) =
+        (&caught.scenario.timeline, hunt.news(&caught, &mut |_| true).unwrap().unwrap().scenario.timeline);
     assert!(before.len() > 300 && after.len() < 30, "{} of {} interventions", after.len(), before.len());
 }
 
@@ -195,7 +197,7 @@ fn shrinking_reports_its_progress_and_stops_when_asked() {
     let caught = catches(&mut hunt, 200_000).find(|it| it.scenario.timeline.len() > 20).unwrap();
     let shrink = |most| {
         let mut seen = Vec::new();
-        let small = caught.shrink_with(&mut |state| {
+        let small = caught.shrink(&mut |state| {
             seen.push(state);
             seen.len() < most
         });
@@ -217,7 +219,7 @@ fn the_last_report_says_whether_the_budget_ran_out() {
         let (session, mut last) = (open(whole.clone()).unwrap(), None);
         // No entry can go, and every replay costs as much as the first.
         let mut replay = |it: &Scenario| Replay::of(&*session, (it.timeline.len() == entries).then_some(it.until));
-        smallest_with(whole, true, &mut replay, &mut |state| {
+        smallest(whole, true, Scope::default(), &mut replay, &mut |state| {
             last = Some(state.gave_up);
             true
         });
@@ -239,7 +241,7 @@ fn a_large_find_first_loses_all_requests_that_its_story_does_not_need() {
         Planned { when, what: Intervention::Invoke(NodeId(0).into(), op) }
     }));
     let mut entries = Vec::new();
-    shrink_with(scenario, &Flaw::Invariant("few"), &mut |state| {
+    shrink(scenario, &Flaw::Invariant("few"), Scope { removes_nodes: true, ..Scope::default() }, &mut |state| {
         entries.push(state.entries);
         true
     });
@@ -251,7 +253,7 @@ fn a_large_find_first_loses_all_requests_that_its_story_does_not_need() {
 fn a_find_whose_faults_all_affect_its_timing_is_steered_through_its_story() {
     let base = netsplit_run::file::parse(include_str!("zab.toml")).unwrap();
     let caught = first(Hunter::new(base, None, 0, 1).unwrap(), 200);
-    let small = caught.shrink().unwrap();
+    let small = caught.shrink(&mut |_| true).unwrap();
     assert!(caught.events > 800 && small.events < 100, "{} of {} events", small.events, caught.events);
 }
 
@@ -318,7 +320,7 @@ fn scripted(script: &str, more: &str) -> Scenario {
 
 fn shrunk(scenario: Scenario, invariant: &'static str) -> Small {
     let flaw = Some(Flaw::Invariant(invariant));
-    Catch { number: 0, flaw, scenario, events: 0, wanted: None, trunk: None }.shrink().unwrap()
+    Catch { number: 0, flaw, scenario, events: 0, wanted: None, trunk: None }.shrink(&mut |_| true).unwrap()
 }
 
 #[test]
@@ -478,7 +480,7 @@ fn a_node_that_resumes_gets_its_timers_and_its_messages_in_either_order() {
     ] {
         let script = holder.replace("FIRST", first).replace("CHECK", check);
         let hunt = Hunter::new(scripted(&script, "tolerates = { faults = 'pause' }"), None, 0, 1).unwrap();
-        let small = self::first(hunt, 5_000).shrink().unwrap();
+        let small = self::first(hunt, 5_000).shrink(&mut |_| true).unwrap();
         let entries: Vec<_> = small.scenario.timeline.iter().map(|it| it.what.name()).collect();
         assert_eq!(entries, ["pause", "resume", entry]);
     }

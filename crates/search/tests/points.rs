@@ -21,7 +21,7 @@ fn all_runs(base: &Scenario, faults: usize, parts: u64) -> (Vec<Catch>, PointCov
 }
 
 fn entries(catch: &Catch) -> Vec<&'static str> {
-    catch.shrink().unwrap().scenario.timeline.iter().map(|it| it.what.name()).collect()
+    catch.shrink(&mut |_| true).unwrap().scenario.timeline.iter().map(|it| it.what.name()).collect()
 }
 
 /// The sender takes the decision for known as soon as it has sent it.

@@ -14,7 +14,7 @@ use netsplit_run::program::{Nemesis, Options, wasi};
 use netsplit_run::{Progress, Scenario, Session, Verdict, file, link, open, open_link, program, script};
 use netsplit_search::grade::{Answer, Assignment};
 use netsplit_search::hunt::{Hunter, Wanted};
-use netsplit_search::shrink::{Scope, shrink_within};
+use netsplit_search::shrink::{Scope, shrink};
 use netsplit_search::sweep::{Sweep, link_to};
 use netsplit_sim::trace::{Fate, What};
 use netsplit_sim::{EventId, Intervention, NodeId, Shape, Span, Time};
@@ -188,11 +188,14 @@ fn final_reads_count_only_after_an_undisturbed_recovery() {
     assert_eq!(wrong(written("broadcast", &[SPLIT, HEAL].concat())), []);
     for late in [String::new(), HEAL.replace("2s", "7999ms")] {
         let flaws = wrong(written("broadcast", &[SPLIT, &late].concat()));
-        assert!(matches!(&flaws[..], [Flaw::Undecided(why)] if why.contains("final reads do not count")), "{flaws:?}");
+        assert!(
+            matches!(&flaws[..], [Flaw::NoVerdict(why)] if why.en.contains("final reads do not count")),
+            "{flaws:?}"
+        );
     }
     for switch in ["broadcast", "lin-kv alone"] {
         let cut_short = Scenario { until: Time::ZERO + Span::secs(2), ..written(switch, "") };
-        assert!(matches!(&wrong(cut_short)[..], [Flaw::Undecided(why)] if why.contains("ends before the test")));
+        assert!(matches!(&wrong(cut_short)[..], [Flaw::NoVerdict(why)] if why.en.contains("ends before the test")));
     }
 }
 
@@ -274,7 +277,7 @@ fn a_hunt_finds_what_a_calm_run_misses_and_shrinks_it() {
     assert_eq!(wrong(base.clone()), []);
     let mut hunter = Hunter::new(base, None, 0, 1).expect("a hunt").among_branches();
     let catch = (0..30).find_map(|_| hunter.turn().expect("a turn")).expect("a find");
-    let small = catch.shrink().expect("a smaller run");
+    let small = catch.shrink(&mut |_| true).expect("a smaller run");
     assert!(small.scenario.timeline.len() <= 5, "{}", file::print(&small.scenario));
     assert_eq!(wrong(small.scenario.clone()), [Flaw::Invariant("convergent")]);
     let right = program::with_program(small.scenario, "node.wasm", add("broadcast", "any"));
@@ -302,7 +305,7 @@ fn single_faults_at_points_break_a_program_that_never_retries_and_no_right_one()
 fn a_test_of_a_lab_loses_its_idle_clients_and_keeps_what_a_mended_program_needs() {
     for (workload, flaw) in [("lin-kv", "linearizable"), ("g-set", "convergent")] {
         let (whole, flaw) = (written(&format!("{workload} alone"), "client = 15"), Flaw::Invariant(flaw));
-        let small = shrink_within(whole, &flaw, Scope::default(), &mut |_| true);
+        let small = shrink(whole, &flaw, Scope::default(), &mut |_| true);
         let test = program::test_of(&small).expect("a test");
         assert!(test.nodes == 3 && test.concurrency <= 3 && small.timeline.len() <= 2, "{}", file::print(&small));
         assert_eq!(test.recovery > 0, workload == "g-set", "only a set needs time to converge");

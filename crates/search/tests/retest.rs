@@ -445,7 +445,7 @@ fn election() -> Scenario {
     let base = scripted(ELECTION, "nodes.node = 3\ntolerates.faults = 'crash'");
     let mut hunter = Hunter::new(base, None, 0, 1).unwrap();
     let catch = (0..500).find_map(|_| hunter.turn().unwrap()).unwrap();
-    hunter.news(&catch).unwrap().unwrap().scenario
+    hunter.news(&catch, &mut |_| true).unwrap().unwrap().scenario
 }
 
 #[test]
@@ -561,7 +561,7 @@ fn a_shrunk_find_is_as_short_as_one_made_by_hand() {
         let base = scripted(&ORDERS.replace("on request pay()", "on start").replace("  reply", ""), "");
         let mut hunter = Hunter::new(base, None, 0, 1).unwrap().with_only("lost".parse().unwrap()).with_seed(seed);
         let catch = (0..200).find_map(|_| hunter.turn().unwrap()).unwrap();
-        let small = hunter.news(&catch).unwrap().unwrap();
+        let small = hunter.news(&catch, &mut |_| true).unwrap().unwrap();
         assert!(small.events <= by_hand && small.scenario.timeline.len() == 1, "{}", file::print(&small.scenario));
     }
 }

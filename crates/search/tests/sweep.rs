@@ -45,7 +45,7 @@ fn every_bug_is_caught_by_the_invariant_it_breaks_and_its_link_opens_there() {
             let base = Scenario { bugs: vec![bug.name.to_owned()], ..base(about) };
             let found = try_seed(&base, seed, false).unwrap().failure.map(|failure| failure.invariant);
             assert_eq!(found, Some(bug.breaks), "{WRITES_PAGE}: {} {} seed {seed}", about.name, bug.name);
-            let text = link(&base, seed, false).unwrap();
+            let text = link(&base, seed, false, &mut |_| true).unwrap();
             let planned = generate(&base, seed).timeline.len();
             let opened = open_link(&decode(&text).unwrap()).unwrap();
             let left = opened.session.scenario().timeline.len();

@@ -1,9 +1,10 @@
 //! Hunts and sweeps keep to what a scenario tolerates. The tests judge the traces of the runs, not the plans.
 
+use netsplit_analysis::replay::Replay;
 use netsplit_analysis::tolerance::{is_out_of_order, overtaken};
 use netsplit_run::{Progress, Scenario, file, open_to_judge};
 use netsplit_search::hunt::{Hunter, Wanted};
-use netsplit_search::shrink::smallest;
+use netsplit_search::shrink::{Scope, smallest};
 use netsplit_search::sweep::generate;
 use netsplit_sim::trace::{Fate, Trace};
 use netsplit_sim::{Intervention, NodeId, Span};
@@ -175,8 +176,9 @@ fn shrinking_keeps_requests_apart() {
         let mut second = scenario.timeline[0].clone();
         second.when.at += Span::secs(1);
         scenario.timeline.push(second);
-        let mut second_request = |it: &Scenario| it.timeline.get(1).map(|planned| planned.when.at);
-        closest_evictions(&smallest(scenario, true, &mut second_request)).expect("both are needed")
+        let mut second_request = |it: &Scenario| Replay::at(it.timeline.get(1).map(|planned| planned.when.at));
+        let small = smallest(scenario, true, Scope::default(), &mut second_request, &mut |_| true);
+        closest_evictions(&small).expect("both are needed")
     };
     assert!(shrunk("") < Span::millis(300));
     assert!(shrunk("requests = { evict = '300ms' }") >= Span::millis(300));

@@ -91,7 +91,7 @@ fn shown(session: &dyn Session, direction: &Direction) -> Vec<String> {
         texts.extend(request.answer.map(|(items, _)| card::text(&items, names)));
     }
     // Phases keep the messages that have arrived.
-    if let Some(Body::Phases(phases)) = picture::own(session).map(|it| it.body) {
+    if let Some(Body::Phases(phases)) = picture::own(session, &mut Default::default()).map(|it| it.body) {
         let arrows = phases.rounds.iter().flat_map(|round| &round.columns).flat_map(|column| &column.arrows);
         texts.extend(arrows.map(|arrow| card::text(&arrow.items, names)));
     }

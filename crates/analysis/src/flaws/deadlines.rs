@@ -3,7 +3,7 @@
 //! Many runs of a search end like that, and other runs make up for it. So this is no [flaw](super::flaws) of a run in a search: only
 //! the verdict on a single run has it, and a search asks whether any of its runs has counted the time.
 
-use super::{ANSWERED, FlawKind, latest};
+use super::{ANSWERED, Flaw, latest};
 use netsplit_run::Capabilities;
 use netsplit_run::session::{Recorded, Session};
 use netsplit_script::script::Timed;
@@ -31,7 +31,7 @@ pub fn timed_check_name(name: &str) -> Bilingual {
 }
 
 /// The open checks of a run that was to be played until a time. Before that, they may still get their time.
-pub(crate) fn open_checks(session: &dyn Session, until: Time) -> Vec<(&'static str, (EventId, FlawKind))> {
+pub(crate) fn open_checks(session: &dyn Session, until: Time) -> Vec<(&'static str, (EventId, Flaw))> {
     let mut open = Vec::new();
     if session.recorded_until() < until {
         return open;
@@ -49,7 +49,7 @@ pub(crate) fn open_checks(session: &dyn Session, until: Time) -> Vec<(&'static s
                 "结束时 `eventually {name}` 仍不成立，但{advice}"
             ),
         };
-        open.push((name, (latest(session), FlawKind::Unjudged(why))));
+        open.push((name, (latest(session), Flaw::Unjudged(why))));
     }
     open
 }

@@ -1,12 +1,11 @@
 //! Lists the failures of a run. Single runs, sweeps and hunts are all judged by this list, so their verdicts agree.
 
 pub(crate) mod deadlines;
-pub(crate) mod kind;
+mod flaw;
 
 pub use deadlines::{timed_check_name, timed_checks};
-pub use kind::{FlawKind, is_stall};
+pub use flaw::{Flaw, is_stall};
 
-use netsplit_histories::causal;
 use netsplit_histories::verdict::{Budget, Level, Verdict};
 use netsplit_run::model::Expectation;
 use netsplit_run::program;
@@ -17,10 +16,9 @@ use netsplit_run::transactions::{PROMISED, judge_transactions_of};
 use netsplit_run::verdicts::{Judged, doubtful_key, judge_causal_convergence, last_wrong_answer};
 use netsplit_run::{JUDGED_WITHIN, expectation_text};
 use netsplit_sim::{Condition, EventId, InterventionKind, Ratio, Time};
-use netsplit_text::{Bilingual, Localise, told};
+use netsplit_text::{Bilingual, told};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
-use std::fmt::{Display, Formatter, Result};
 
 /// The invariant of a recording of real processes that stands for its test.
 pub const TEST_PASSES: &str = "test-passes";
@@ -28,66 +26,13 @@ pub const TEST_PASSES: &str = "test-passes";
 /// The invariant of scripts that a deadlock would violate, if another event came.
 pub const ANSWERED: &str = "every-request-answered";
 
-/// Something that keeps people from saying that all is well.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Flaw {
-    /// An invariant is violated.
-    Invariant(&'static str),
-    /// What the clients saw is not what the store promises with these settings.
-    Consistency(Level),
-    /// Transactions saw more of each other than the store promises.
-    Isolation,
-    /// The scenario expects this, and it is not so.
-    Expectation(String),
-    /// Nobody knows whether this is so: the search for an answer was given up.
-    Undecided(String),
-    /// The run was given up at the first time, before its end at the second: it cannot be any longer.
-    Unfinished(Time, Time),
-}
-
-impl Flaw {
-    /// What kind it is, in a word.
-    pub fn kind(&self) -> &'static str {
-        FlawKind::from(self).name()
-    }
-    /// What it is about, in a word if there is one.
-    pub fn subject(&self) -> String {
-        match self {
-            Flaw::Invariant(name) => (*name).to_owned(),
-            Flaw::Consistency(level) => level.name().to_owned(),
-            Flaw::Isolation => PROMISED.name().to_owned(),
-            Flaw::Expectation(text) | Flaw::Undecided(text) => match FlawKind::from(self) {
-                FlawKind::ScriptIsolation(isolation) => isolation.name().to_owned(),
-                FlawKind::CausalConvergence => causal::CONVERGENCE.to_owned(),
-                FlawKind::Deadlock => ANSWERED.to_owned(),
-                _ => format!("{text:?}"),
-            },
-            Flaw::Unfinished(at, _) => at.to_string(),
-        }
-    }
-    /// Whether nothing that happens later can change it. What clients saw may look different with later answers.
-    pub fn is_final(&self) -> bool {
-        matches!(self, Flaw::Invariant(_))
-    }
-    /// Whether something is known to be wrong, and not only unknown.
-    pub fn is_failure(&self) -> bool {
-        !matches!(self, Flaw::Undecided(_))
-    }
-}
-
-impl Display for Flaw {
-    fn fmt(&self, f: &mut Formatter<'_>) -> Result {
-        f.write_str(&FlawKind::from(self).localise().en)
-    }
-}
-
 /// What is wrong with a run up to where it is recorded, the worst first, each with the event after which it showed.
 pub fn flaws(session: &dyn Session) -> Vec<(EventId, Flaw)> {
-    kinds(session, None).into_iter().map(|(event, kind)| (event, kind.into())).collect()
+    flaws_given(session, None)
 }
 
-/// The same as data. `promise` is the verdict on the [`binding_promise`] if the caller has it, because it can take long to find.
-pub(crate) fn kinds(session: &dyn Session, promise: Option<&Judged>) -> Vec<(EventId, FlawKind)> {
+/// Like [`flaws`]. `promise` is the verdict on the [`binding_promise`] if the caller has it, because it can take long to find.
+pub(crate) fn flaws_given(session: &dyn Session, promise: Option<&Judged>) -> Vec<(EventId, Flaw)> {
     let mut flaws: Vec<_> = violations(session).collect();
     flaws.extend(match promise {
         Some(judged) => broken_promise(session, judged),
@@ -112,14 +57,9 @@ pub(crate) fn kinds(session: &dyn Session, promise: Option<&Judged>) -> Vec<(Eve
 
 /// A run that was to go on until a time and has no room left for it.
 pub fn unfinished(session: &dyn Session, until: Time) -> Option<(EventId, Flaw)> {
-    unfinished_kind(session, until).map(|(event, kind)| (event, kind.into()))
-}
-
-/// The same as data.
-pub(crate) fn unfinished_kind(session: &dyn Session, until: Time) -> Option<(EventId, FlawKind)> {
     let at = session.recorded_until();
     let latest = EventId(session.trace().len().checked_sub(1)?);
-    (session.limit_reached().is_some() && at < until).then_some((latest, FlawKind::Unfinished(at, until)))
+    (session.limit_reached().is_some() && at < until).then_some((latest, Flaw::Unfinished(at, until)))
 }
 
 /// The consistency model that a run must keep, even if its scenario is there to show an anomaly. None if the store only
@@ -140,12 +80,12 @@ pub(crate) fn further_promises(session: &dyn Session) -> Vec<Level> {
 }
 
 /// The violated invariants, the earliest first.
-pub(crate) fn violations(session: &dyn Session) -> impl Iterator<Item = (EventId, FlawKind)> {
+pub(crate) fn violations(session: &dyn Session) -> impl Iterator<Item = (EventId, Flaw)> {
     session.violations().iter().map(|violation| {
         let invariant = violation.invariant;
-        let Some(doubt) = doubt(session) else { return (violation.event, FlawKind::Invariant(invariant)) };
+        let Some(doubt) = doubt(session) else { return (violation.event, Flaw::Invariant(invariant)) };
         let why = told!([doubt], "{invariant} is violated, but {doubt}", "{invariant} 被破坏，但{doubt}");
-        (violation.event, FlawKind::NoVerdict(why))
+        (violation.event, Flaw::NoVerdict(why))
     })
 }
 
@@ -156,14 +96,12 @@ pub(crate) fn doubt(session: &dyn Session) -> Option<Bilingual> {
 }
 
 /// Whether clients saw less than the store promises.
-pub(crate) fn broken_promise(session: &dyn Session, judged: &Judged) -> Option<(EventId, FlawKind)> {
+pub(crate) fn broken_promise(session: &dyn Session, judged: &Judged) -> Option<(EventId, Flaw)> {
     let promise = judged.level;
     match judged.holds() {
         Some(true) => None,
-        Some(false) => {
-            Some((judged.moment(&session.history()).unwrap_or(latest(session)), FlawKind::Consistency(promise)))
-        }
-        None => Some((latest(session), FlawKind::UndecidedConsistency(promise))),
+        Some(false) => Some((judged.moment(&session.history()).unwrap_or(latest(session)), Flaw::Consistency(promise))),
+        None => Some((latest(session), Flaw::UndecidedConsistency(promise))),
     }
 }
 
@@ -174,36 +112,34 @@ pub fn promises_causal_convergence(session: &dyn Session) -> bool {
 }
 
 /// Whether clients saw less than that.
-pub(crate) fn broken_causal_convergence(session: &dyn Session, budget: Budget) -> Option<(EventId, FlawKind)> {
+pub(crate) fn broken_causal_convergence(session: &dyn Session, budget: Budget) -> Option<(EventId, Flaw)> {
     let history = promises_causal_convergence(session).then(|| session.history())?;
     match judge_causal_convergence(session.about(), &history, budget) {
         Verdict::Holds { .. } => None,
         Verdict::Fails(refutation) => {
-            Some((last_wrong_answer(&refutation, &history).unwrap_or(latest(session)), FlawKind::CausalConvergence))
+            Some((last_wrong_answer(&refutation, &history).unwrap_or(latest(session)), Flaw::CausalConvergence))
         }
-        Verdict::Unknown(_) => Some((latest(session), FlawKind::UndecidedCausalConvergence)),
+        Verdict::Unknown(_) => Some((latest(session), Flaw::UndecidedCausalConvergence)),
     }
 }
 
 /// Whether transactions saw each other as they must not.
-pub(crate) fn broken_isolation(session: &dyn Session, budget: Budget) -> Option<(EventId, FlawKind)> {
+pub(crate) fn broken_isolation(session: &dyn Session, budget: Budget) -> Option<(EventId, Flaw)> {
     let judged = judge_transactions_of(session, budget)?;
     let promised = script::isolation(session.scenario()).unwrap_or(PROMISED);
     match (judged.holds(), judged.has(promised)) {
         // A script may promise less than other stores do.
-        (Some(false), _) if promised >= PROMISED => {
-            Some((judged.moment().unwrap_or(latest(session)), FlawKind::Isolation))
-        }
+        (Some(false), _) if promised >= PROMISED => Some((judged.moment().unwrap_or(latest(session)), Flaw::Isolation)),
         (_, Some(true)) => None,
         (_, Some(false)) => {
-            Some((judged.moment_without(promised).unwrap_or(latest(session)), FlawKind::ScriptIsolation(promised)))
+            Some((judged.moment_without(promised).unwrap_or(latest(session)), Flaw::ScriptIsolation(promised)))
         }
-        (_, None) => Some((latest(session), FlawKind::UndecidedIsolation(promised))),
+        (_, None) => Some((latest(session), Flaw::UndecidedIsolation(promised))),
     }
 }
 
 /// Why the clients' answers cannot be called right after a given start: the checkers do not know what the store held at first.
-pub(crate) fn doubtful_start(session: &dyn Session) -> Option<(EventId, FlawKind)> {
+pub(crate) fn doubtful_start(session: &dyn Session) -> Option<(EventId, Flaw)> {
     let scenario = session.scenario();
     if !has_start(scenario) {
         return None;
@@ -224,26 +160,26 @@ pub(crate) fn doubtful_start(session: &dyn Session) -> Option<(EventId, FlawKind
     } else {
         return None;
     };
-    Some((latest(session), FlawKind::NoVerdict(why)))
+    Some((latest(session), Flaw::NoVerdict(why)))
 }
 
 /// Why it means nothing that a script's run has violated no invariant.
-pub(crate) fn blind_check(session: &dyn Session) -> Option<(EventId, FlawKind)> {
+pub(crate) fn blind_check(session: &dyn Session) -> Option<(EventId, Flaw)> {
     if !session.violations().is_empty() {
         return None;
     }
-    Some((latest(session), FlawKind::Unjudged(script::blind_check(session.scenario())?)))
+    Some((latest(session), Flaw::Unjudged(script::blind_check(session.scenario())?)))
 }
 
 /// Why the test that a log has recorded has neither passed nor failed.
-pub(crate) fn no_logged_verdict(session: &dyn Session) -> Option<(EventId, FlawKind)> {
+pub(crate) fn no_logged_verdict(session: &dyn Session) -> Option<(EventId, Flaw)> {
     let Recorded::Log(log) = session.recorded() else { return None };
     // A recording has its reason only in English.
-    log.undecided().map(|why| (latest(session), FlawKind::NoVerdict(told!("{why}", "{why}"))))
+    log.undecided().map(|why| (latest(session), Flaw::NoVerdict(told!("{why}", "{why}"))))
 }
 
 /// Why a program has neither passed its test nor failed it, by the end of its scenario.
-fn no_verdict(session: &dyn Session) -> Option<(EventId, FlawKind)> {
+fn no_verdict(session: &dyn Session) -> Option<(EventId, Flaw)> {
     if let Some(logged) = no_logged_verdict(session) {
         return Some(logged);
     }
@@ -268,16 +204,12 @@ fn no_verdict(session: &dyn Session) -> Option<(EventId, FlawKind)> {
             "运行在测试完成之前就结束了。请推迟结束时间（`until`），或不设置"
         ),
     };
-    Some((latest(session), FlawKind::NoVerdict(why)))
+    Some((latest(session), Flaw::NoVerdict(why)))
 }
-
-/// What a [`Flaw::Expectation`] says of a deadlock.
-pub const DEADLOCK: &str =
-    "every request is answered. This is a deadlock: a request waits, and nothing is left to happen";
 
 /// Whether a script's run has stood still for longer than an answer may take, although a request waits and nothing is
 /// broken. Invariants are checked after events, and here none comes.
-pub(crate) fn deadlock(session: &dyn Session) -> Option<(EventId, FlawKind)> {
+pub(crate) fn deadlock(session: &dyn Session) -> Option<(EventId, Flaw)> {
     let design = script::design(session.scenario())?;
     let within = script::answers_within(session.scenario())?;
     let (trace, last) = (session.trace(), latest(session));
@@ -303,7 +235,7 @@ pub(crate) fn deadlock(session: &dyn Session) -> Option<(EventId, FlawKind)> {
     // After a fault, only a request counts that its node still keeps.
     let had_faults = trace.faults().iter().any(|fault| fault.kind != InterventionKind::Invoke);
     let waits = |op: &OpNow| op.answer.is_none() && (!had_faults || is_kept(session, op));
-    session.history().iter().any(waits).then_some((last, FlawKind::Deadlock))
+    session.history().iter().any(waits).then_some((last, Flaw::Deadlock))
 }
 
 /// Whether a variable in a node's memory holds a request. A script's request is written as its name and number.
@@ -319,18 +251,18 @@ fn is_kept(session: &dyn Session, op: &OpNow) -> bool {
     session.state(op.node).and_then(|state| state.volatile).is_some_and(|memory| holds(&memory, &request))
 }
 
-fn missed(session: &dyn Session, expected: &Expectation, how: &Outcome) -> Option<(EventId, FlawKind)> {
+fn missed(session: &dyn Session, expected: &Expectation, how: &Outcome) -> Option<(EventId, Flaw)> {
     let over = session.recorded_until() >= session.scenario().until;
     let text = || expectation_text(expected, session.about().roles);
     match (how.met, expected) {
         (Some(true), _) => None,
         (Some(false), Expectation::Consistent(level, true)) => {
             let moment = session.judged(*level).and_then(|judged| judged.moment(&session.history()));
-            Some((moment.unwrap_or(latest(session)), FlawKind::Expectation(text())))
+            Some((moment.unwrap_or(latest(session)), Flaw::Expectation(text())))
         }
-        (Some(false), _) => Some((latest(session), FlawKind::Expectation(text()))),
+        (Some(false), _) => Some((latest(session), Flaw::Expectation(text()))),
         // What is to be so by the end stays open in a run that was asked to stop before.
-        (None, _) => over.then(|| (latest(session), FlawKind::UndecidedExpectation(text()))),
+        (None, _) => over.then(|| (latest(session), Flaw::UndecidedExpectation(text()))),
     }
 }
 

@@ -1,7 +1,7 @@
 //! The outcomes of client requests, and the system availability derived from them.
 
 use super::uptime::Uptime;
-pub(crate) use crate::variant::variant_name as tag;
+use crate::variant::variant_name;
 use netsplit_protocols::about::{REFUSALS, UNKNOWN, UNSUPPORTED};
 use netsplit_run::session::OpNow;
 use netsplit_sim::{NodeId, Span, Time};
@@ -59,15 +59,15 @@ impl Request {
     /// An operation as it stands at a time.
     pub fn of(op: &OpNow, now: Time, limit: Span) -> Request {
         let invoked = op.invoked.1;
-        let fate = match op.answer.as_ref().filter(|(.., said)| tag(said) != UNKNOWN) {
-            Some((.., said)) if tag(said) == UNSUPPORTED => RequestFate::Unsupported,
-            Some((_, at, said)) if REFUSALS.contains(&tag(said)) => RequestFate::Refused(at.since(invoked)),
+        let fate = match op.answer.as_ref().filter(|(.., said)| variant_name(said) != UNKNOWN) {
+            Some((.., said)) if variant_name(said) == UNSUPPORTED => RequestFate::Unsupported,
+            Some((_, at, said)) if REFUSALS.contains(&variant_name(said)) => RequestFate::Refused(at.since(invoked)),
             Some((_, at, _)) if at.since(invoked) <= limit => RequestFate::InTime(at.since(invoked)),
             Some((_, at, _)) => RequestFate::Late(at.since(invoked)),
             None if now.since(invoked) > limit => RequestFate::Unanswered,
             None => RequestFate::Open,
         };
-        Request { node: op.node, kind: tag(&op.op).to_owned(), invoked, fate }
+        Request { node: op.node, kind: variant_name(&op.op).to_owned(), invoked, fate }
     }
 
     /// How long it took, if what was asked for was done.

@@ -18,12 +18,8 @@ pub struct PictureHistory {
 }
 
 /// The protocol's own picture at the cursor. Nothing if it has none, or if all nodes have crashed.
-pub fn own(session: &dyn Session) -> Option<Picture> {
-    own_with(session, &mut PictureHistory::default())
-}
-
-/// The same for every frame of a run that plays. Keep the `history` meanwhile.
-pub fn own_with(session: &dyn Session, history: &mut PictureHistory) -> Option<Picture> {
+/// For the frames of a run that plays, keep the `history` from one to the next.
+pub fn own(session: &dyn Session, history: &mut PictureHistory) -> Option<Picture> {
     let is_starting = session.cursor().time == Time::ZERO;
     at_cursor(session, history).or_else(|| is_starting.then(|| when_started(session))?)
 }
@@ -35,7 +31,7 @@ pub fn of_kind(session: &dyn Session, kind: PictureKind, history: &mut PictureHi
     {
         return Some(picture);
     }
-    own_with(session, history)
+    own(session, history)
 }
 
 fn phases(session: &dyn Session, history: &mut PictureHistory) -> Option<Picture> {

@@ -222,7 +222,7 @@ fn uncoloured(item: &Item) -> Item {
 
 #[cfg(test)]
 mod tests {
-    use super::super::own::{PictureHistory, own, own_with};
+    use super::super::own::{PictureHistory, own};
     use super::*;
     use netsplit_run::{gallery, open_unhashed};
 
@@ -232,9 +232,9 @@ mod tests {
         let mut history = PictureHistory::default();
         for millis in (1..=70).map(|step| 10 * step) {
             session.advance(Time(millis * 1_000_000), u32::MAX);
-            assert_eq!(own_with(&*session, &mut history), own(&*session), "at {millis} ms");
+            assert_eq!(own(&*session, &mut history), own(&*session, &mut Default::default()), "at {millis} ms");
         }
         session.seek_time(Time(300_000_000));
-        assert_eq!(own_with(&*session, &mut history), own(&*session));
+        assert_eq!(own(&*session, &mut history), own(&*session, &mut Default::default()));
     }
 }

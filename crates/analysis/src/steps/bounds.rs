@@ -15,6 +15,7 @@ use netsplit_sim::{Intervention, Timing};
 
 type Open<'a> = &'a dyn Fn(&Scenario) -> Option<Box<dyn Session>>;
 
+/// The limits that a run made from a find must keep.
 pub struct Bounds {
     most_down: usize,
     may_break_fifo: bool,
@@ -24,6 +25,7 @@ pub struct Bounds {
 }
 
 impl Bounds {
+    /// The bounds of a find, given its replay. `open` starts the run of a scenario.
     pub fn of(find: &Scenario, replay: &Replay, open: Open) -> Bounds {
         let tolerance = find.tolerates();
         Bounds {
@@ -34,6 +36,7 @@ impl Bounds {
         }
     }
 
+    /// Whether a run with this replay keeps them.
     pub fn admit(&self, run: &Scenario, replay: &Replay, open: Open) -> bool {
         replay.down <= self.most_down
             && (self.may_break_fifo || !replay.breaks_fifo)

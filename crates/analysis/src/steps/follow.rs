@@ -61,6 +61,7 @@ impl Followed {
         longest
     }
 
+    /// Whether the run went on without a step.
     pub fn has_missed(&self, index: usize) -> bool {
         self.status[index] == Status::Missed
     }

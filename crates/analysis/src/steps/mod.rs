@@ -29,28 +29,36 @@ use std::rc::Rc;
 pub struct Steps {
     /// Its scenario, without the timeline.
     pub scenario: Scenario,
+    /// The steps, in the order of the run.
     pub list: Vec<Step>,
     /// Whether a node may take the place of another, if it is the first to time out.
     pub may_swap: bool,
+    /// What happens to the messages that stand for no step.
     pub extra: ExtraMessages,
 }
 
 /// What happens to the messages that stand for no step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ExtraMessages {
+    /// They arrive as the network brings them.
     Arrive,
     /// A node that is to time out misses those of a kind that was dropped or late before. A longer timeout needs that.
     RepeatFaults,
     /// Up to `count` of them are delayed, or else dropped. `seed` picks about half of their kinds. That overcomes half a fix, such as one retry.
     Fail {
+        /// How long each is delayed. Without it, they are dropped.
         delay: Option<Span>,
+        /// The most messages that fail.
         count: u32,
+        /// Picks the kinds of messages that fail.
         seed: u64,
     },
 }
 
+/// One thing that happened in a run.
 #[derive(Clone, Debug)]
 pub struct Step {
+    /// What happens.
     pub action: Action,
     /// The time since the step before.
     pub gap: Span,
@@ -60,10 +68,12 @@ pub struct Step {
     pub sent: Rc<[Message]>,
 }
 
+/// What happens in a step.
 #[derive(Clone, Debug)]
 pub enum Action {
     /// A message reaches its receiver, or a partition or crash stops it.
     Arrival(Message, Delivery),
+    /// A node's timer expires.
     Timeout(Timeout),
     /// A node's write becomes durable.
     Write(NodeId),
@@ -73,20 +83,25 @@ pub enum Action {
     End,
 }
 
+/// A message of the run that was read.
 #[derive(Clone, Copy, Debug)]
 pub struct Message {
     /// Its number in the run that was read.
     pub id: MsgId,
     /// The event that has sent it there.
     pub cause: EventId,
+    /// What another run must send in its place.
     pub kind: MessageKind,
 }
 
 /// Messages of one kind can stand for each other.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct MessageKind {
+    /// The sender.
     pub from: NodeId,
+    /// The receiver.
     pub to: NodeId,
+    /// The name of its type.
     pub tag: &'static str,
 }
 
@@ -101,14 +116,18 @@ pub enum Delivery {
     Late,
 }
 
+/// A timer that expires.
 #[derive(Clone, Copy, Debug)]
 pub struct Timeout {
+    /// The node that started it.
     pub node: NodeId,
+    /// The timer's name.
     pub name: &'static str,
     /// How long the node had waited for it.
     pub waited: Span,
     /// Whether it sends what the node's last timeout of this name sent, as a heartbeat does. Nothing waits long for it.
     pub is_repeat: bool,
+    /// When it expires in a run that follows the step.
     pub expiry: Expiry,
 }
 
@@ -124,6 +143,7 @@ pub enum Expiry {
 }
 
 impl Message {
+    /// The action that drops it.
     pub fn dropped(self) -> Action {
         // The run that follows the step gives the message its name.
         let name = MsgName { from: self.kind.from, to: self.kind.to, nth: 0, copy: 0 };
@@ -132,6 +152,7 @@ impl Message {
 }
 
 impl Step {
+    /// The operation, if it is a request of a client.
     pub fn request(&self) -> Option<&Tree> {
         match &self.action {
             Action::Intervention(Intervention::Invoke(_, op), _) => Some(op),

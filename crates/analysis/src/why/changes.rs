@@ -1,7 +1,7 @@
 //! The smallest parts in which two values differ.
 
 use super::TreeStep;
-use super::value::{Printer, at, is_empty, is_word, named_parts, path_text, size, variant};
+use super::value::{Printer, is_empty, is_word, named_parts, part_at, path_text, size, variant};
 use netsplit_sim::{Bilingual, told};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -43,7 +43,7 @@ impl Change {
     /// Whether it changes anything at a path.
     pub(super) fn touches(&self, path: &[TreeStep]) -> bool {
         match path.strip_prefix(&self.path[..]) {
-            Some(rest) => self.is_items || at(&self.old, rest) != at(&self.new, rest),
+            Some(rest) => self.is_items || part_at(&self.old, rest) != part_at(&self.new, rest),
             None => self.path.starts_with(path),
         }
     }

@@ -7,7 +7,7 @@
 use super::TreeStep;
 use super::failure::Failure;
 use super::record::{Input, Record};
-use super::value::{at, is_empty};
+use super::value::{is_empty, part_at};
 use netsplit_run::state::tree;
 use netsplit_run::{Recorded, Session, open_to_judge};
 use netsplit_script::Value as ScriptValue;
@@ -121,7 +121,7 @@ fn items_of(record: &Record, reads: &Reads, node: Option<NodeId>, name: &str, va
 fn held_item(record: &Record, item: &ReadItem, whole: &Value) -> Held {
     let mut path = vec![TreeStep::Key(item.variable.clone())];
     for key in &item.path {
-        let container = at(whole, &path[1..]);
+        let container = part_at(whole, &path[1..]);
         // A map prints its keys as texts.
         let pair = tree(&ScriptValue::map([(key.clone(), ScriptValue::None)].into()), &record.names);
         let is_set =
@@ -148,7 +148,7 @@ fn remembered_at(session: &dyn Session, failure: &Failure, held: &Held) -> Optio
     while again.cursor().events < failure.event.0 && again.step() {
         let Recorded::Run(recording) = again.recorded() else { return None };
         if let Some(now) = ghost(recording, failure.name, name).filter(|now| known.as_ref() != Some(*now)) {
-            let has_it = *at(&tree(now, again.names()), path) == held.value;
+            let has_it = *part_at(&tree(now, again.names()), path) == held.value;
             since = if has_it { since.or(again.cursor().latest()) } else { None };
             known = Some(now.clone());
         }

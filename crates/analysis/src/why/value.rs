@@ -19,7 +19,7 @@ pub(super) fn named_parts(value: &Value) -> Vec<(TreeStep, &Value)> {
 }
 
 /// The part at a path, or null.
-pub fn at<'a>(mut value: &'a Value, path: &[TreeStep]) -> &'a Value {
+pub fn part_at<'a>(mut value: &'a Value, path: &[TreeStep]) -> &'a Value {
     for step in path {
         value = match step {
             TreeStep::Key(name) => &value[name],

@@ -6,7 +6,7 @@
 //! count. So a leader's role does not change while its followers catch up.
 
 use super::code::State;
-use super::value::at;
+use super::value::part_at;
 use super::{FieldShape, StateField, TreeStep, look};
 use netsplit_protocols::any::AnyWorld;
 use netsplit_run::{Recorded, Session};
@@ -69,7 +69,7 @@ fn variables(world: &dyn AnyWorld, node: NodeId, names: &[String]) -> Option<Map
 /// The last of so many events that has changed anything at a path of [`variables_after`].
 pub fn last_change(session: &dyn Session, node: NodeId, path: &[TreeStep], mut events: u32) -> Option<EventId> {
     let Recorded::Run(recording) = session.recorded() else { return None };
-    let part = |all: Map<String, Value>| at(&Value::Object(all), path).clone();
+    let part = |all: Map<String, Value>| part_at(&Value::Object(all), path).clone();
     let mut found = None;
     while found.is_none() && events > 0 {
         let stretch = recording.stretch(events);
@@ -144,8 +144,6 @@ pub enum Reason {
     Armed(EventId),
     /// It wrote what was durable in another.
     Stored(EventId),
-    /// It shows what the chain is about.
-    Shows,
 }
 
 /// An event of a chain.
@@ -184,12 +182,6 @@ impl Chain {
             edge: vec![event],
             earlier,
         }
-    }
-    /// From events that show something.
-    pub fn of_events(events: impl Iterator<Item = EventId>) -> Chain {
-        let mut chain = Chain { node: NodeId(0), field: None, links: Vec::new(), edge: Vec::new(), earlier: None };
-        events.for_each(|event| chain.add(ChainLink { event, reason: Reason::Shows }));
-        chain
     }
     /// Whether it goes further back.
     pub fn goes_on(&self, trace: &Trace) -> bool {

@@ -25,7 +25,7 @@ fn draw(session: &dyn Session) {
     picture::in_flight(session, &|_| true);
     picture::arrows(session, None);
     picture::replicas(session);
-    picture::own(session);
+    picture::own(session, &mut Default::default());
     Logs::of(session, session.names(), &mut BeforeCrashes::default());
 }
 

@@ -47,7 +47,7 @@ fn sentences(run: &dyn Session) -> Vec<String> {
 }
 
 fn figure(run: &dyn Session) -> String {
-    own(run).unwrap().text(run.names()).into_iter().map(|line| line.en + "\n").collect()
+    own(run, &mut Default::default()).unwrap().text(run.names()).into_iter().map(|line| line.en + "\n").collect()
 }
 
 #[test]

@@ -178,7 +178,7 @@ fn take(
     if !step.deeds.is_empty() {
         let here = session.cursor();
         session.seek(before + 1);
-        writeln!(out, "   done: {}", transcript.tell(session, EventId(before)).text())?;
+        writeln!(out, "   done: {}", transcript.tell(session, EventId(before), None).text())?;
         session.seek(here.events);
         // `for` ends between two events.
         if step.lasts.is_some() {
@@ -188,7 +188,11 @@ fn take(
     match over {
         Some(event) => {
             let watched = session.cursor().time.since(start).0 as f64 / session.scenario().pace.0 as f64;
-            writeln!(out, "   over after {watched:.1} s of watching: {}", transcript.tell(session, event).text())?;
+            writeln!(
+                out,
+                "   over after {watched:.1} s of watching: {}",
+                transcript.tell(session, event, None).text()
+            )?;
         }
         None if !step.is_read() => {
             mistakes.push(format!("NEVER OVER: its condition does not come true within {LONGEST}"));

@@ -85,7 +85,7 @@ fn print_details(
     session.seek(note.at.events);
     let names = session.names().to_vec();
     if let Some(event) = note.at.latest() {
-        writeln!(out, "   event #{}: {}", event.0, Transcript::of(session).tell(session, event).text())?;
+        writeln!(out, "   event #{}: {}", event.0, Transcript::of(session).tell(session, event, None).text())?;
     }
     if !note.marks.look.is_empty() {
         let look: Vec<&str> = note.marks.look.iter().map(|node| names[node.index()].as_str()).collect();

@@ -150,7 +150,8 @@ fn every_own_picture_is_laid_out_without_overlaps_and_keeps_its_kind() {
 
 #[test]
 fn above_a_story_on_a_phone_the_lanes_of_phases_have_room_for_their_names() {
-    let has_phases = |it: &dyn Session| own(it).is_some_and(|it| matches!(it.body, Body::Phases(_)));
+    let has_phases =
+        |it: &dyn Session| own(it, &mut Default::default()).is_some_and(|it| matches!(it.body, Body::Phases(_)));
     let mut sessions = gallery::entries().map(|entry| open_unhashed(entry.scenario().unwrap()).unwrap());
     let mut session = sessions.find(|it| it.names().len() == 4 && has_phases(&**it)).unwrap();
     session.advance(session.scenario().until, 10);

@@ -76,13 +76,6 @@ impl Showing {
         }
         showing
     }
-    /// Forgets what concerns the nodes and messages of one run only.
-    pub fn forget_run(&mut self) {
-        self.hidden.clear();
-        self.silent.clear();
-        self.saying.clear();
-        self.groups.clear();
-    }
 }
 
 /// Which nodes are in which lane.

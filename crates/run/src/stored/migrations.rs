@@ -31,8 +31,8 @@ pub fn is_earlier_exam(name: &str, scenario: &Scenario) -> bool {
 pub(super) fn with_final_reads(scenario: Scenario) -> Scenario {
     let lacks_time = test_of(&scenario).is_some_and(|test| {
         let op = match test.workload {
-            Workload::LinKv => Op::Get { key: 0 },
-            Workload::TxnRwRegister | Workload::TxnListAppend => Op::Txn([].into()),
+            Some(Workload::LinKv) => Op::Get { key: 0 },
+            Some(Workload::TxnRwRegister | Workload::TxnListAppend) => Op::Txn([].into()),
             _ => return false,
         };
         scenario.until == Time::ZERO + Span::micros(test.time_limit + test.timeout(&op))

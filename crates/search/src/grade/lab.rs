@@ -3,7 +3,7 @@
 use super::{FailingRun, Failure, Finding};
 use crate::hunt::Catch;
 use crate::hunt::aimed_test::{MOST_TEST_EVENTS, play_aimed};
-use crate::shrink::smallest_with;
+use crate::shrink::{Scope, smallest};
 use netsplit_analysis::flaws::Flaw;
 use netsplit_analysis::replay::{Replay, fails_at};
 use netsplit_program::Digest;
@@ -104,12 +104,12 @@ impl LabSolution {
             let Some((mut run, flaw)) = open_to_judge(scenario.clone()).ok().zip(flaw.as_ref()) else {
                 return Replay::default();
             };
-            let at = fails_at(&mut *run, flaw, &mut { MOST_TEST_EVENTS });
+            let at = fails_at(&mut *run, flaw, MOST_TEST_EVENTS);
             let is_to_blame = *flaw != Flaw::Invariant(AVAILABLE) || hangs_without_faults(&*run);
             Replay::of(&*run, if is_to_blame { at } else { None })
         };
         // Nodes and services stay, because the student's next version may need them.
-        let small = smallest_with(scenario, true, &mut replay, &mut |state| {
+        let small = smallest(scenario, true, Scope::default(), &mut replay, &mut |state| {
             gave_up = state.gave_up;
             true
         });

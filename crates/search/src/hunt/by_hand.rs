@@ -7,7 +7,8 @@
 use super::attack::Attack;
 use super::runner::{Runner, Turn};
 use super::strategy::Seeds;
-use super::{Catch, Shrinking, Small, network_profile};
+use super::{Catch, Small, network_profile};
+use crate::shrink::Shrinking;
 use crate::shrink::can_lose_nodes;
 use crate::sweep::Draw;
 use netsplit_analysis::flaws::flaws;

@@ -2,8 +2,7 @@
 
 use super::needed_faults::NeededFaults;
 use super::silence::shrink_with_short_wait;
-use crate::shrink::Shrinking;
-use crate::shrink::{SHRINK_BUDGET, Scope, open_branch, shrink_within, shrinking_gave_up, smallest_within};
+use crate::shrink::{SHRINK_BUDGET, Scope, Shrinking, open_branch, shrink, shrinking_gave_up, smallest};
 use crate::sweep::link_to;
 use netsplit_analysis::find::{Lexicon, Pursued, Pursuit, Way};
 use netsplit_analysis::flaws::{Flaw, is_stall};
@@ -86,19 +85,12 @@ impl Catch {
         self.flaw.as_ref().is_some_and(|flaw| is_stall(&self.scenario, flaw))
     }
 
-    /// Shrinks the run: removes as much as possible while the same thing is still found.
+    /// Shrinks the run: removes as much as possible while the same thing is still found. `progress` is called after every
+    /// replay, and says whether to go on.
     ///
     /// # Errors
     /// The scenario cannot be played.
-    pub fn shrink(&self) -> Result<Small, Unplayable> {
-        self.shrink_with(&mut |_| true)
-    }
-
-    /// Like [`Catch::shrink`]. `progress` is called after every replay, and says whether to go on.
-    ///
-    /// # Errors
-    /// The scenario cannot be played.
-    pub fn shrink_with(&self, progress: &mut dyn FnMut(Shrinking) -> bool) -> Result<Small, Unplayable> {
+    pub fn shrink(&self, progress: &mut dyn FnMut(Shrinking) -> bool) -> Result<Small, Unplayable> {
         self.shrink_towards(&self.scenario, None, progress)
     }
 
@@ -125,13 +117,13 @@ impl Catch {
         let scope = Scope { searched: Some(base), allowance, ..Scope::default() };
         let mut scenario = match &self.flaw {
             Some(flaw) => {
-                let mut shrink = |run| shrink_within(run, flaw, Scope { removes_nodes: true, ..scope }, progress);
+                let mut shrunk = |run| shrink(run, flaw, Scope { removes_nodes: true, ..scope }, progress);
                 let fails = |run: &Scenario| {
                     open_to_judge(run.clone()).is_ok_and(|mut session| self.shows_at(&mut *session).is_some())
                 };
-                shrink_with_short_wait(&whole, &fails, &mut shrink).unwrap_or_else(|| shrink(whole))
+                shrink_with_short_wait(&whole, &fails, &mut shrunk).unwrap_or_else(|| shrunk(whole))
             }
-            None => smallest_within(whole, true, scope, &mut replay, progress),
+            None => smallest(whole, true, scope, &mut replay, progress),
         };
         if gave_up && self.flaw.is_none() {
             scenario.prose.watch = shrinking_gave_up().en;
@@ -158,7 +150,7 @@ impl Catch {
         let added = Scenario { timeline, workload: Vec::new(), ..self.scenario.clone() };
         let settled = self.flaw.as_ref().is_none_or(Flaw::is_final);
         let scope = Scope { trunk: Some(trunk), allowance, ..Scope::default() };
-        let added = smallest_within(added, settled, scope, &mut |added| self.replay(branch(added)), progress);
+        let added = smallest(added, settled, scope, &mut |added| self.replay(branch(added)), progress);
         let moment = self.shows_at(&mut *branch(&added)?)?;
         let mut session = open(trunk.clone()).ok()?;
         session.plan(&added.timeline).ok()?;
@@ -186,7 +178,7 @@ impl Catch {
     /// Plays a run, and says when the same shows in it.
     fn shows_at(&self, session: &mut dyn Session) -> Option<Time> {
         if let Some(flaw) = &self.flaw {
-            return fails_at(session, flaw, &mut { SHRINK_BUDGET });
+            return fails_at(session, flaw, SHRINK_BUDGET);
         }
         let query = self.wanted.as_ref()?.query.clone();
         let pursued =

@@ -2,7 +2,8 @@
 //!
 //! A violation of safety ends the search. A stall does not, because the same change may be unsafe as well, and that matters more.
 
-use super::{Catch, Covered, Hunter, MOST_EVENTS, Shrinking, Small};
+use super::{Catch, Covered, Hunter, MOST_EVENTS, Small};
+use crate::shrink::Shrinking;
 use netsplit_analysis::flaws::flaws;
 use netsplit_run::check::check;
 use netsplit_run::{Scenario, Unplayable, names, open_to_judge};
@@ -153,7 +154,7 @@ impl ChangeSearch {
         let goes_on = &mut |shrinking: Shrinking| shrinking.spent < MOST_SHRINKING;
         let small = self.hunts[place].hunter.shrink(catch, goes_on)?;
         // Shrinking can arrive at a run that fails for another reason.
-        if self.is_of_change(catch, &small.scenario) { Ok(small) } else { catch.shrink_with(&mut |_| false) }
+        if self.is_of_change(catch, &small.scenario) { Ok(small) } else { catch.shrink(&mut |_| false) }
     }
 
     /// Whether the change is to blame for the failure of a catch in this run.

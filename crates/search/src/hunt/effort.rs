@@ -6,9 +6,6 @@ use netsplit_protocols::{About, Bug};
 use netsplit_run::gallery::base;
 use netsplit_run::{Scenario, Unplayable, gallery, open_to_judge};
 
-/// So many hunts look for the same bug, each with other turns.
-pub const TRIES: u64 = 5;
-
 /// What a hunt took to find a bug.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Effort {
@@ -18,31 +15,8 @@ pub struct Effort {
     pub work: u64,
 }
 
-/// How many turns a hunt takes to find a bug of which it knows nothing: the median of [`TRIES`] hunts. A turn is one run, or
-/// some random orders of events. A find counts only if the same run is fine without the bug. Nothing if most hunts find
-/// nothing within `most` turns.
-///
-/// # Errors
-/// The protocol's calm scenario cannot be played.
-pub fn turns_to_find(about: &'static About, bug: &Bug, most: u64) -> Result<Option<u64>, Unplayable> {
-    let scenario = with_bug(about, bug);
-    let mut hunters: Vec<Hunter> =
-        (0..TRIES).map(|part| Hunter::new(scenario.clone(), None, part, TRIES)).collect::<Result<_, _>>()?;
-    // They take turns, so that none goes beyond the median.
-    for turn in 1..=most {
-        for at in (0..hunters.len()).rev() {
-            if finds_bug(&mut hunters[at])? {
-                hunters.remove(at);
-            }
-            if hunters.len() as u64 == TRIES / 2 {
-                return Ok(Some(turn));
-            }
-        }
-    }
-    Ok(None)
-}
-
-/// What one hunt takes to find a bug of which it knows nothing. Nothing if it finds nothing within `most` work.
+/// What one hunt takes to find a bug of which it knows nothing. A find counts only if the same run is fine without the bug.
+/// Nothing if it finds nothing within `most` work.
 ///
 /// # Errors
 /// The protocol's calm scenario cannot be played.

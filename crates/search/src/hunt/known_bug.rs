@@ -50,7 +50,7 @@ pub fn hunt_bug(about: &'static About, bug: &Bug, report: &mut dyn FnMut(BugRepo
             shrinking.spent < MOST_WORK || fewest > READABLE
         })?;
         // Shrinking can arrive at a run that fails for another reason.
-        let small = if holds_without(&small.scenario, bug) { small } else { caught.shrink_with(&mut |_| false)? };
+        let small = if holds_without(&small.scenario, bug) { small } else { caught.shrink(&mut |_| false)? };
         let faults =
             faults_of(&small.scenario, &hunter.runner.base).into_iter().map(|(name, _)| name.to_owned()).collect();
         report(BugReport::Found { link: small.link, faults });

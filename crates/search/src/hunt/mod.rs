@@ -10,8 +10,8 @@
 //!
 //! Each generator of faults can do what the others cannot. Points (`points.rs`) try few faults
 //! exhaustively, so only they can say what is covered. Storms are the runs of a sweep
-//! (`crate::sweep`). They are drawn before the run, so they cannot react to events, and a seed's run is
-//! released and must stay the same. Tactics (`attack.rs`) react to events, and draw many faults of random lengths. One stays only
+//! (`crate::sweep`). They are drawn before the run, so they cannot react to events, and a seed's run
+//! must stay the same in every release. Tactics (`attack.rs`) react to events, and draw many faults of random lengths. One stays only
 //! while it finds some bugs at least twice as soon as the points, the storms and the general tactic `Swarm` do. Walks
 //! (`walks.rs`) have no clock, so they reach orders that no latency gives. A user's script gets an exploration
 //! (`exploration.rs`) and runs by hand (`by_hand.rs`) in their place, which also have a history of requests. Transitions (`transitions.rs`) let a script
@@ -66,12 +66,9 @@ mod transitions;
 mod walk_room;
 mod walks;
 
-pub use crate::shrink::Shrinking;
-pub use catch::needed_faults;
-pub use catch::{Catch, Small, Wanted};
-pub use coverage::Covered;
-pub use coverage::{add_evidence, evidence};
-pub use effort::{Effort, TRIES, effort_to_find, turns_to_find};
+pub use catch::{Catch, Small, Wanted, needed_faults};
+pub use coverage::{Covered, add_evidence, evidence};
+pub use effort::{Effort, effort_to_find};
 pub use evidence::Evidence;
 pub use known_bug::{BugReport, hunt_bug, scenario_of_bug, without_bug};
 pub use needed_faults::NeededFaults;
@@ -82,6 +79,7 @@ pub use not_green::{NotGreen, why_exploration_not_green, why_not_green};
 pub use points::{PointCoverage, RunCount};
 pub use promises::Basis;
 
+use crate::shrink::Shrinking;
 use boundaries::Boundaries;
 use netsplit_analysis::tolerance::Allowance;
 use netsplit_run::{Capabilities, Scenario, Unplayable};
@@ -250,19 +248,11 @@ impl Hunter {
     }
 
     /// The catch of the latest turn, made small, if it is worth telling: it is the first of its kind, or the first was long and
-    /// this one is less than half as long.
+    /// this one is less than half as long. `progress` is called after every replay, and says whether to go on.
     ///
     /// # Errors
     /// The scenario cannot be played.
-    pub fn news(&mut self, catch: &Catch) -> Result<Option<Small>, Unplayable> {
-        self.news_with(catch, &mut |_| true)
-    }
-
-    /// Like [`Hunter::news`]. `progress` is called after every replay, and says whether to go on.
-    ///
-    /// # Errors
-    /// The scenario cannot be played.
-    pub fn news_with(
+    pub fn news(
         &mut self,
         catch: &Catch,
         progress: &mut dyn FnMut(Shrinking) -> bool,

@@ -1,7 +1,7 @@
 //! Why a run of a hunt has no verdict, and the count of such runs by reason.
 
 use super::Covered;
-use netsplit_analysis::flaws::{Flaw, FlawKind};
+use netsplit_analysis::flaws::Flaw;
 use netsplit_program::doubt;
 use netsplit_run::branches::Branches;
 use netsplit_run::link::encode;
@@ -41,7 +41,7 @@ pub enum NoVerdictReason {
 impl NoVerdictReason {
     /// Why a run that has this flaw, and no failure, has no verdict.
     pub(super) fn of(session: &dyn Session, flaw: &Flaw) -> NoVerdictReason {
-        if !matches!(FlawKind::from(flaw), FlawKind::NoVerdict(_) | FlawKind::Unjudged(_)) {
+        if !matches!(flaw, Flaw::NoVerdict(_) | Flaw::Unjudged(_)) {
             return NoVerdictReason::TooHard;
         }
         let (Recorded::Run(run), Some(summary)) = (session.recorded(), program::report(session)) else {

@@ -4,8 +4,9 @@
 
 use super::answer::RetestError;
 use super::setups::Setup;
-use crate::hunt::{Covered, Hunter, Shrinking};
-use netsplit_analysis::flaws::FlawKind;
+use crate::hunt::{Covered, Hunter};
+use crate::shrink::Shrinking;
+use netsplit_analysis::flaws::Flaw;
 use netsplit_analysis::replay::work_of_start;
 use netsplit_run::{Scenario, Unplayable, exam, program};
 use netsplit_sim::Span;
@@ -19,7 +20,7 @@ pub(super) struct Hunted {
     pub runs: u64,
     pub covered: Covered,
     /// Its first failure.
-    pub failure: Option<(FlawKind, Scenario)>,
+    pub failure: Option<(Flaw, Scenario)>,
 }
 
 /// What a hunt is for.
@@ -78,7 +79,7 @@ pub(super) fn hunt_with(
     scenario: &Scenario,
     work: u64,
     purpose: Purpose,
-    counts: &dyn Fn(&FlawKind) -> bool,
+    counts: &dyn Fn(&Flaw) -> bool,
     progress: &mut dyn FnMut(Report) -> bool,
 ) -> Result<Hunted, RetestError> {
     let start = work_of_start(scenario);
@@ -94,14 +95,14 @@ pub(super) fn hunt_with(
         if let Purpose::Failure { shrinks } = purpose
             && let Some(catch) = catch
             && let Some(flaw) = &catch.flaw
-            && counts(&FlawKind::from(flaw))
+            && counts(flaw)
         {
             let mut run = catch.scenario.clone();
             let mut goes_on = |state| progress(Report::Shrinking(state));
-            if shrinks && let Some(small) = hunter.news_with(&catch, &mut goes_on).map_err(RetestError::Changed)? {
+            if shrinks && let Some(small) = hunter.news(&catch, &mut goes_on).map_err(RetestError::Changed)? {
                 run = small.scenario;
             }
-            failure = Some((FlawKind::from(flaw), with_recovery(run)));
+            failure = Some((flaw.clone(), with_recovery(run)));
         }
     }
     Ok(Hunted { runs: hunter.done.runs, covered: hunter.covered(), failure })

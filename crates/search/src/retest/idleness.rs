@@ -13,7 +13,7 @@ use super::outcome::{open, tags_of};
 use super::{old_checks, setups};
 use crate::hunt::successes::served;
 use crate::sweep::storm::generate;
-use netsplit_analysis::replay::{Judge, first_flaw_kind};
+use netsplit_analysis::replay::{Judge, first_flaw};
 use netsplit_program::invariant_conditions;
 use netsplit_protocols::any::Seen;
 use netsplit_run::{Capabilities, Recorded, Scenario, Session, script, sometimes};
@@ -128,7 +128,7 @@ fn of_find(find: &Scenario) -> (BTreeSet<Activity>, BTreeSet<Activity>) {
 /// Whether a run holds, and what it gets done before any failure.
 fn played(scenario: &Scenario) -> Option<(bool, BTreeSet<Activity>)> {
     let mut run = open(scenario)?;
-    let (failure, _) = first_flaw_kind(&mut *run, MOST_EVENTS, Judge::Everything);
+    let (failure, _) = first_flaw(&mut *run, MOST_EVENTS, Judge::Everything);
     let end = failure.as_ref().map_or(run.trace().len(), |(event, _)| event.0);
     Some((failure.is_none(), activities(&*run, &Checks::of(&*run), end)))
 }

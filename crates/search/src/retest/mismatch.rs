@@ -8,7 +8,7 @@
 
 use super::outcome::{Outcome, tags_of};
 use crate::hunt::successes::served;
-use netsplit_analysis::flaws::{ANSWERED, FlawKind, promises_causal_convergence};
+use netsplit_analysis::flaws::{ANSWERED, Flaw, promises_causal_convergence};
 use netsplit_analysis::steps::{Action, Steps};
 use netsplit_histories::causal::CONVERGENCE as CAUSAL_CONVERGENCE;
 use netsplit_run::names::request_name;
@@ -26,7 +26,7 @@ pub(super) fn find(
     old: &dyn Session,
     new: &dyn Session,
     steps: &Steps,
-    flaw: &FlawKind,
+    flaw: &Flaw,
     outcome: &Outcome,
 ) -> Option<(usize, Bilingual)> {
     if let Some(refused) = refused_step(old, new, steps) {
@@ -36,7 +36,7 @@ pub(super) fn find(
     if let Some(doubt) = &outcome.doubt {
         return Some((last, doubt.clone()));
     }
-    if let Some(unshown) = outcome.unjudged.iter().flatten().find(|it| *flaw == FlawKind::Invariant(it.invariant)) {
+    if let Some(unshown) = outcome.unjudged.iter().flatten().find(|it| *flaw == Flaw::Invariant(it.invariant)) {
         return Some((last, unshown.why.clone()));
     }
     if let Some(name) = missing_promise(old, new, flaw) {
@@ -160,17 +160,17 @@ fn parameters(run: &dyn Session, request: &Tree) -> BTreeSet<&'static str> {
 }
 
 /// The name of the invariant or promise that the find violates, if the changed code lacks it.
-fn missing_promise(old: &dyn Session, new: &dyn Session, flaw: &FlawKind) -> Option<&'static str> {
+fn missing_promise(old: &dyn Session, new: &dyn Session, flaw: &Flaw) -> Option<&'static str> {
     let has = |run: &dyn Session, name: &str| run.about().invariants.iter().any(|it| it.name == name);
     let promises = |level| new.promise() == Some(level) || script::promised_models(new.scenario()).contains(&level);
     match *flaw {
-        FlawKind::Invariant(name) if has(old, name) && !has(new, name) => Some(name),
-        FlawKind::Consistency(level) if !promises(level) => Some(level.name()),
-        FlawKind::CausalConvergence if !promises_causal_convergence(new) => Some(CAUSAL_CONVERGENCE),
-        FlawKind::ScriptIsolation(isolation) if script::isolation(new.scenario()) != Some(isolation) => {
+        Flaw::Invariant(name) if has(old, name) && !has(new, name) => Some(name),
+        Flaw::Consistency(level) if !promises(level) => Some(level.name()),
+        Flaw::CausalConvergence if !promises_causal_convergence(new) => Some(CAUSAL_CONVERGENCE),
+        Flaw::ScriptIsolation(isolation) if script::isolation(new.scenario()) != Some(isolation) => {
             Some(isolation.name())
         }
-        FlawKind::Deadlock | FlawKind::Invariant(ANSWERED)
+        Flaw::Deadlock | Flaw::Invariant(ANSWERED)
             if script::answers_within(old.scenario()).is_some() && script::answers_within(new.scenario()).is_none() =>
         {
             Some(ANSWERED)

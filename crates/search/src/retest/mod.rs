@@ -33,7 +33,7 @@ use crate::hunt::{Covered, Hunter};
 use crate::idle::idle_warnings;
 use fresh_hunt::{Hunts, Purpose, Report};
 use near::Near;
-use netsplit_analysis::flaws::FlawKind;
+use netsplit_analysis::flaws::Flaw;
 use netsplit_run::{Capabilities, Scenario, names, script};
 use netsplit_sim::Intervention;
 use netsplit_text::Localise;
@@ -134,7 +134,7 @@ impl Retester {
             Report::Shrinking(state) => progress(Stage::Shrinking(state)),
         };
         let (work, purpose) = (self.work() / EDITED_DURATIONS, Purpose::Failure { shrinks: self.shrinks });
-        let counts = |other: &FlawKind| outcome::is_same(other, flaw);
+        let counts = |other: &Flaw| outcome::is_same(other, flaw);
         let hunted = fresh_hunt::hunt_with(hunter, &result.run, work, purpose, &counts, &mut report)?;
         result.near_runs += hunted.runs;
         if let Some(failure) = hunted.failure {
@@ -236,7 +236,7 @@ fn with_old_code(find: &Scenario, scenario: &Scenario) -> Option<Scenario> {
 }
 
 /// Whether a failure has nothing to do with the find or the edit: it is another one, and the old code has it even without faults.
-fn never_worked(find: &Scenario, flaw: &FlawKind, (other, run): &(FlawKind, Scenario)) -> bool {
+fn never_worked(find: &Scenario, flaw: &Flaw, (other, run): &(Flaw, Scenario)) -> bool {
     let Some(mut calm) = with_old_code(find, run) else { return false };
     calm.timeline.retain(|planned| matches!(planned.what, Intervention::Invoke(..)));
     !outcome::is_same(other, flaw) && near::failing_run(&calm).is_ok_and(|(_, old)| outcome::is_same(&old, other))

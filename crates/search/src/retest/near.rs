@@ -14,8 +14,8 @@ use super::search::{self, Search};
 use super::{difference, mismatch, outcome};
 use crate::hunt::Covered;
 use crate::unreached::Reached;
-use netsplit_analysis::flaws::FlawKind;
-use netsplit_analysis::replay::{Judge, first_flaw_kind};
+use netsplit_analysis::flaws::Flaw;
+use netsplit_analysis::replay::{Judge, first_flaw};
 use netsplit_analysis::steps::{Steps, with_listed_requests};
 use netsplit_analysis::{find_error, find_remark};
 use netsplit_run::{Expectation, Scenario, Session, open_to_judge, program};
@@ -27,7 +27,7 @@ pub(super) struct Near {
     /// The answer so far. If it is "gone", it is provisional.
     pub result: Retest,
     /// What is wrong with the find.
-    pub flaw: FlawKind,
+    pub flaw: Flaw,
     /// Whether the find has runs near it. An expectation is about the run as it is written.
     pub can_vary: bool,
     /// The lines that the find has run, and those that the changed code has.
@@ -49,7 +49,7 @@ pub(super) fn retest(
 
     let old = with_requests_as_steps(old, &flaw);
     let steps = steps_for(&*old, &changed);
-    let can_vary = !matches!(flaw, FlawKind::Expectation(_)) || !steps.scenario.expect.is_empty();
+    let can_vary = !matches!(flaw, Flaw::Expectation(_)) || !steps.scenario.expect.is_empty();
     let followed = search.follow_first(&steps);
     if can_vary {
         search.try_neighbours(&steps);
@@ -101,7 +101,7 @@ pub(super) fn retest(
 }
 
 /// Makes a run that fails the answer. `flaw` is that of the find.
-pub(super) fn note_failure(result: &mut Retest, flaw: &FlawKind, (other, run): (FlawKind, Scenario)) {
+pub(super) fn note_failure(result: &mut Retest, flaw: &Flaw, (other, run): (Flaw, Scenario)) {
     let mut text = other.localise();
     if let Some(error) = find_error(&run, &other.clone().into()) {
         text = told!([text, error], "{text}: {error}", "{text}：{error}");
@@ -119,7 +119,7 @@ pub(super) fn note_failure(result: &mut Retest, flaw: &FlawKind, (other, run): (
 }
 
 /// Whether the same search soon finds the failure with the find's own code. If not, it says little that it finds none with other code.
-fn fails_again(old: &dyn Session, steps: &Steps, flaw: &FlawKind) -> bool {
+fn fails_again(old: &dyn Session, steps: &Steps, flaw: &Flaw) -> bool {
     let mut goes_on = |runs| runs < search::LEAST_RUNS;
     let mut search = Search::new(old, flaw, old.about(), 1, &mut goes_on);
     search.follow_first(steps);
@@ -140,14 +140,14 @@ fn holds_for_every_run(expectation: &Expectation) -> bool {
     matches!(expectation, Expectation::Consistent(_, true))
 }
 
-pub(super) fn failing_run(find: &Scenario) -> Result<(Box<dyn Session>, FlawKind), RetestError> {
+pub(super) fn failing_run(find: &Scenario) -> Result<(Box<dyn Session>, Flaw), RetestError> {
     let mut session = open_to_judge(find.clone()).map_err(RetestError::Find)?;
-    let (_, flaw) = first_flaw_kind(&mut *session, u32::MAX, Judge::Everything).0.ok_or(RetestError::Holds)?;
+    let (_, flaw) = first_flaw(&mut *session, u32::MAX, Judge::Everything).0.ok_or(RetestError::Holds)?;
     Ok((session, flaw))
 }
 
 /// The same run with the requests of its workloads on the timeline, if it then fails in the same way.
-fn with_requests_as_steps(run: Box<dyn Session>, flaw: &FlawKind) -> Box<dyn Session> {
+fn with_requests_as_steps(run: Box<dyn Session>, flaw: &Flaw) -> Box<dyn Session> {
     match with_listed_requests(&*run).map(|listed| failing_run(&listed)) {
         Some(Ok((listed, same))) if same == *flaw => listed,
         _ => run,

@@ -3,7 +3,7 @@
 use super::answer::FaultRuns;
 use crate::hunt::successes::served;
 use crate::unreached::Reached;
-use netsplit_analysis::flaws::{ANSWERED, FlawKind};
+use netsplit_analysis::flaws::{ANSWERED, Flaw};
 use netsplit_program::{Unshown, doubt, unshown};
 use netsplit_run::{Recorded, Scenario, Session, program};
 use netsplit_sim::Bilingual;
@@ -17,7 +17,7 @@ pub(super) struct Outcome {
     /// Those of them with added faults.
     pub fault_runs: FaultRuns,
     /// The run with the find's flaw, or else the first with another.
-    pub failure: Option<(FlawKind, Scenario)>,
+    pub failure: Option<(Flaw, Scenario)>,
     /// The types of their messages between nodes.
     pub tags: BTreeSet<&'static str>,
     /// The names of the timers that have expired in them, or were still running at the end.
@@ -71,13 +71,13 @@ pub(super) fn fails_at_end(run: &dyn Session) -> bool {
 }
 
 /// A request that hangs is a deadlock only as long as no timer runs, and a harmless edit can change that.
-pub(super) fn is_same(one: &FlawKind, other: &FlawKind) -> bool {
+pub(super) fn is_same(one: &Flaw, other: &Flaw) -> bool {
     one == other || hangs(one) && hangs(other)
 }
 
 /// Whether the flaw is that a request has no answer.
-pub(super) fn hangs(flaw: &FlawKind) -> bool {
-    matches!(flaw, FlawKind::Deadlock | FlawKind::Invariant(ANSWERED))
+pub(super) fn hangs(flaw: &Flaw) -> bool {
+    matches!(flaw, Flaw::Deadlock | Flaw::Invariant(ANSWERED))
 }
 
 /// The run of a scenario at its start, if it can be played.

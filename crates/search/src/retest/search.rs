@@ -14,8 +14,8 @@ use super::setups::level_of;
 use super::sites::Sites;
 use crate::hunt::successes::served;
 use crate::sweep::Draw;
-use netsplit_analysis::flaws::FlawKind;
-use netsplit_analysis::replay::{Judge, Replay, cut_short, first_flaw_kind, work};
+use netsplit_analysis::flaws::Flaw;
+use netsplit_analysis::replay::{Judge, Replay, cut_short, first_flaw, work};
 use netsplit_analysis::steps::{Bounds, Delivery, Followed, Steps, follow};
 use netsplit_analysis::tolerance::Allowance;
 use netsplit_protocols::About;
@@ -46,7 +46,7 @@ const GROWTH: u32 = 20;
 const MORE_EVENTS: u32 = 20_000;
 
 pub(super) struct Search<'a> {
-    flaw: &'a FlawKind,
+    flaw: &'a Flaw,
     about: &'static About,
     bounds: Bounds,
     /// The part of each node of the find.
@@ -67,7 +67,7 @@ pub(super) struct Search<'a> {
 impl<'a> Search<'a> {
     pub fn new(
         find: &dyn Session,
-        flaw: &'a FlawKind,
+        flaw: &'a Flaw,
         about: &'static About,
         units: u32,
         progress: &'a mut dyn FnMut(u32) -> bool,
@@ -121,9 +121,9 @@ impl<'a> Search<'a> {
     }
 
     /// Plays a run, and notes its failure if that is the find's, or the first other one that `counts`.
-    fn play(&mut self, mut run: Scenario, counts: &dyn Fn(&FlawKind) -> bool) {
+    fn play(&mut self, mut run: Scenario, counts: &dyn Fn(&Flaw) -> bool) {
         let Some(mut session) = open(&run) else { return };
-        let (failure, _) = first_flaw_kind(&mut *session, self.most_events, Judge::Everything);
+        let (failure, _) = first_flaw(&mut *session, self.most_events, Judge::Everything);
         self.work_left = self.work_left.saturating_sub(work(&*session));
         self.outcome.note(&*session);
         let end = session.cursor().time;
@@ -267,7 +267,7 @@ impl<'a> Search<'a> {
         let Some(followed) = all.steps_with(faults).and_then(|steps| self.steer(&steps)) else { return false };
         self.work_left = self.work_left.saturating_sub(WATCHED_EVENT * u64::from(followed.session.trace().len()));
         // A violation shows in the steered run already, so most runs need not be played again.
-        let shows_at_once = matches!(self.flaw, FlawKind::Invariant(_)) && !hangs(self.flaw) && !self.needs_recovery;
+        let shows_at_once = matches!(self.flaw, Flaw::Invariant(_)) && !hangs(self.flaw) && !self.needs_recovery;
         if !shows_at_once || !followed.session.violations().is_empty() {
             // The find's own faults are never repaired here, and any request may wait for that.
             self.play(self.run_to_judge(&followed), &|other| !hangs(other));

@@ -21,11 +21,10 @@ pub use by_hand::may_play_by_hand;
 pub use nodes::can_lose_nodes;
 pub use shrinker::{SHRINK_BUDGET, Scope, Shrinking, open_branch};
 
-use netsplit_analysis::flaws::{Flaw, FlawKind};
-use netsplit_analysis::replay::{Replay, failure_of};
+use netsplit_analysis::flaws::Flaw;
+use netsplit_analysis::replay::{Replay, fails_at};
 use netsplit_run::model::{Prose, Scenario};
 use netsplit_run::open::open_to_judge;
-use netsplit_sim::Time;
 use netsplit_text::{Bilingual, Localise, told};
 use shrinker::Shrinker;
 
@@ -76,33 +75,23 @@ pub fn shrinking_gave_up() -> Bilingual {
     )
 }
 
-/// The scenario with what it takes to fail like this, and little else. It ends soon after.
-pub fn shrink(scenario: Scenario, flaw: &Flaw) -> Scenario {
-    shrink_with(scenario, flaw, &mut |_| true)
-}
-
-/// Like [`shrink`]. `progress` is called after every replay, and says whether to go on.
-pub fn shrink_with(scenario: Scenario, flaw: &Flaw, progress: &mut dyn FnMut(Shrinking) -> bool) -> Scenario {
-    shrink_within(scenario, flaw, Scope { removes_nodes: true, ..Scope::default() }, progress)
-}
-
-/// Like [`shrink_with`], within another scope. This is not for branches.
-pub fn shrink_within(
+/// The scenario with what it takes to have this flaw, and little else. It ends soon after. `progress` is called after every
+/// replay, and says whether to go on. This is not for branches.
+pub fn shrink(
     scenario: Scenario,
     flaw: &Flaw,
     mut scope: Scope,
     progress: &mut dyn FnMut(Shrinking) -> bool,
 ) -> Scenario {
-    let play = |scenario: &Scenario| {
-        let Ok(mut session) = open_to_judge(scenario.clone()) else { return (Replay::default(), None) };
-        let (at, kind) = failure_of(&mut *session, flaw, SHRINK_BUDGET).unzip();
-        (Replay::of(&*session, at), kind)
+    let mut replay = |scenario: &Scenario| {
+        let Ok(mut session) = open_to_judge(scenario.clone()) else { return Replay::default() };
+        let at = fails_at(&mut *session, flaw, SHRINK_BUDGET);
+        Replay::of(&*session, at)
     };
-    let kind = play(&scenario).1;
     // What a scenario expects can count its nodes.
-    scope.removes_nodes &= !matches!(kind, Some(FlawKind::Expectation(_)));
-    let (scenario, gave_up) = Shrinker::run(scenario, flaw.is_final(), scope, &mut |it| play(it).0, progress, pipeline);
-    let found = kind.map_or_else(|| told!("{flaw}", "{flaw}"), |kind| kind.localise());
+    scope.removes_nodes &= !matches!(flaw, Flaw::Expectation(_));
+    let (scenario, gave_up) = Shrinker::run(scenario, flaw.is_final(), scope, &mut replay, progress, pipeline);
+    let found = flaw.localise();
     let needed = told!("It has only the faults and requests that this takes.", "其中只留下了造成它所需的故障和请求。");
     let size = if gave_up { shrinking_gave_up() } else { needed };
     let bugs = match scenario.bugs.join(", ") {
@@ -122,24 +111,9 @@ pub fn shrink_within(
 }
 
 /// The smallest scenario to be had by leaving out workloads and what is on the timeline, in which something still happens.
-/// `happens` says when; if it is `settled` at that moment, what comes later does not matter.
-pub fn smallest(scenario: Scenario, settled: bool, happens: &mut dyn FnMut(&Scenario) -> Option<Time>) -> Scenario {
-    smallest_with(scenario, settled, &mut |scenario| Replay::at(happens(scenario)), &mut |_| true)
-}
-
-/// Like [`smallest`], within a budget and within what the scenario tolerates. `progress` is called after every replay, and says
-/// whether to go on.
-pub fn smallest_with(
-    scenario: Scenario,
-    settled: bool,
-    replay: &mut dyn FnMut(&Scenario) -> Replay,
-    progress: &mut dyn FnMut(Shrinking) -> bool,
-) -> Scenario {
-    smallest_within(scenario, settled, Scope::default(), replay, progress)
-}
-
-/// Like [`smallest_with`], within another scope.
-pub fn smallest_within(
+/// `replay` says when; if it is `settled` at that moment, what comes later does not matter. `progress` is called after every
+/// replay, and says whether to go on.
+pub fn smallest(
     scenario: Scenario,
     settled: bool,
     scope: Scope,

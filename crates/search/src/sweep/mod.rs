@@ -7,26 +7,24 @@ mod draw;
 pub(crate) mod hand_back;
 pub(crate) mod storm;
 
-use crate::shrink::Shrinking;
-use crate::shrink::shrink_with;
 pub use anything::random_scenario;
 pub use bug_rates::{BugRate, bug_rate};
 pub use draw::{ANOTHER_KEY, Draw, requests};
 pub use hand_back::hand_back;
-use netsplit_analysis::replay::{Judge, cut_short, first_flaw_kind};
-use netsplit_run::gallery::base;
 pub use storm::{filled_in, generate};
 
+use crate::shrink::{Scope, Shrinking, shrink};
 use netsplit_analysis::Conclusion;
 use netsplit_analysis::assumptions::is_taken_over;
-use netsplit_analysis::flaws::{Flaw, FlawKind};
+use netsplit_analysis::flaws::Flaw;
+use netsplit_analysis::replay::{Judge, cut_short, first_flaw};
 use netsplit_run::branches::Branches;
 use netsplit_run::check::Unplayable;
+use netsplit_run::gallery::base;
 use netsplit_run::link::{Link, View, encode};
 use netsplit_run::model::Scenario;
 use netsplit_run::open::{open, open_to_judge};
 use netsplit_run::session::Session;
-use netsplit_sim::EventId;
 use std::ops::Range;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
@@ -101,11 +99,11 @@ pub fn try_seed(base: &Scenario, seed: u64, as_written: bool) -> Result<Tried, U
 fn play(base: &Scenario, seed: u64, as_written: bool, judge: Judge) -> Result<(Tried, bool), Unplayable> {
     let scenario = if as_written { Scenario { seed, ..base.clone() } } else { generate(base, seed) };
     let mut session = open_to_judge(scenario.clone())?;
-    let (mut flaw, mut undecided) = first_flaw_kind(&mut *session, u32::MAX, judge);
+    let (mut flaw, mut undecided) = first_flaw(&mut *session, u32::MAX, judge);
     if undecided {
         // One run among many is judged in a hurry. The few that are too hard for that get the time that a single run gets.
         session = open(scenario)?;
-        (flaw, undecided) = first_flaw_kind(&mut *session, u32::MAX, judge);
+        (flaw, undecided) = first_flaw(&mut *session, u32::MAX, judge);
     }
     if let Some(found) = flaw.as_ref().filter(|_| is_taken_over(session.scenario(), &[]))
         && Conclusion::of_flaws(&*session, vec![found.clone()]).is_excused_by_move()
@@ -113,27 +111,16 @@ fn play(base: &Scenario, seed: u64, as_written: bool, judge: Judge) -> Result<(T
         (flaw, undecided) = (None, true);
     }
     let failure = flaw.map(|(event, flaw)| {
-        let invariant = if let FlawKind::Invariant(name) = flaw { name } else { "" };
-        Failure { seed, invariant, event: event.0, flaw: flaw.into() }
+        let invariant = if let Flaw::Invariant(name) = flaw { name } else { "" };
+        Failure { seed, invariant, event: event.0, flaw }
     });
     Ok((Tried { session, failure }, undecided))
 }
 
-/// Plays a run to its end or its first violation, at most so many events, and says what is wrong with it; or else, whether
-/// nobody knows.
-pub fn first_flaw(session: &mut dyn Session, budget: u32, judge: Judge) -> (Option<(EventId, Flaw)>, bool) {
-    let (first, undecided) = first_flaw_kind(session, budget, judge);
-    (first.map(|(event, kind)| (event, kind.into())), undecided)
-}
-
 /// The link to a seed's run, where it fails. What was to come after that is left out, unless it is the end that something is
 /// expected of; and if faults were drawn, so are those that the failure does not need.
-pub fn link(base: &Scenario, seed: u64, as_written: bool) -> Result<String, Unplayable> {
-    link_with(base, seed, as_written, &mut |_| true)
-}
-
-/// Like [`link`]. While the run is shrunk, `progress` hears how far that is, and says whether to go on.
-pub fn link_with(
+/// While the run is shrunk, `progress` hears how far that is, and says whether to go on.
+pub fn link(
     base: &Scenario,
     seed: u64,
     as_written: bool,
@@ -141,12 +128,16 @@ pub fn link_with(
 ) -> Result<String, Unplayable> {
     let Tried { session, failure } = try_seed(base, seed, as_written)?;
     let mut scenario = session.scenario().clone();
-    if !matches!(&failure, Some(Failure { flaw: Flaw::Expectation(_), .. })) {
+    let keeps_end = matches!(
+        failure.as_ref().map(|failure| &failure.flaw),
+        Some(Flaw::Expectation(_) | Flaw::Deadlock | Flaw::CausalConvergence | Flaw::ScriptIsolation(_))
+    );
+    if !keeps_end {
         cut_short(&mut scenario, session.cursor().time);
     }
     scenario.timeline.sort_by_key(|planned| planned.when);
     if let Some(failure) = failure.filter(|_| !as_written) {
-        scenario = shrink_with(scenario, &failure.flaw, progress);
+        scenario = shrink(scenario, &failure.flaw, Scope { removes_nodes: true, ..Scope::default() }, progress);
     }
     link_to(scenario)
 }

@@ -53,7 +53,7 @@ fn a_node_that_stays_silent_is_a_find_that_fails_by_itself_and_only_with_the_bug
         let (mut hunter, catch) = hunt(test(mode, nodes, settings, ""), 100);
         let catch = catch.unwrap_or_else(|| panic!("{mode:?} with {settings} is not found"));
         assert_eq!(catch.flaw, Some(UNANSWERED), "{mode:?}");
-        let small = hunter.news(&catch).expect("a run").expect("the first find").scenario;
+        let small = hunter.news(&catch, &mut |_| true).expect("a run").expect("the first find").scenario;
         assert!(small.timeline.len() <= 4, "{}", file::print(&small));
         let saved = file::parse(&file::print(&small)).expect("a scenario");
         assert_eq!(wrong(saved.clone()), [UNANSWERED], "{mode:?}");

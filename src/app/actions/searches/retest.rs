@@ -9,10 +9,9 @@ use crate::app::state::playing::run::CurrentRun;
 use crate::app::state::shell::ui::Place;
 use crate::locale::ErrorMessage;
 use crate::worker::RetestAnswer;
-use netsplit_analysis::replay::Judge;
+use netsplit_analysis::replay::{Judge, first_flaw};
 use netsplit_run::link::decode;
 use netsplit_run::{Capabilities, Expectation, Link, Scenario, open_to_judge};
-use netsplit_search::sweep::first_flaw;
 use netsplit_sim::Time;
 
 /// The first edit of a run plays at most this many of its events, to learn whether it fails. Finds have far fewer.

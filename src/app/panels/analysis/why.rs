@@ -126,7 +126,6 @@ fn reason(run: &CurrentRun, link: &ChainLink, field: &str, language: Language) -
         }
         Reason::Armed(by) => language.pick(word::why_armed(by)),
         Reason::Stored(by) => language.pick(word::why_stored(by)),
-        Reason::Shows => String::new(),
     }
 }
 

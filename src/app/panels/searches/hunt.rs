@@ -11,7 +11,7 @@ use crate::app::state::playing::describe::span;
 use crate::app::state::searches::hunt::HuntState;
 use crate::locale::{Language, word};
 use crate::worker::FoundRun;
-use netsplit_analysis::flaws::FlawKind;
+use netsplit_analysis::flaws::Flaw;
 use netsplit_search::hunt::RunsWithoutVerdict;
 use netsplit_search::unreached::{Place, Unreached};
 use netsplit_sim::{Bilingual, Localise, Span};
@@ -188,7 +188,7 @@ pub(super) fn what(found: &FoundRun, language: Language) -> String {
         None => word::found_condition(&found.subject),
         Some("invariant") => word::found_invariant(&found.subject),
         Some("consistency") => word::found_consistency(&found.subject),
-        Some("deadlock") => FlawKind::Deadlock.localise(),
+        Some("deadlock") => Flaw::Deadlock.localise(),
         Some(_) => word::found_expectation(&found.subject),
     })
 }

@@ -2,8 +2,7 @@
 
 use crate::conclusion::Conclusion;
 use crate::displaced::displaced_fault;
-use crate::flaws::kind::{FlawKind, is_stall};
-use crate::flaws::kinds;
+use crate::flaws::{Flaw, flaws, is_stall};
 use crate::steps::{Steps, follow};
 use crate::why::failure::Failure;
 use netsplit_run::{Progress, Scenario, Session, open_to_judge};
@@ -78,7 +77,7 @@ impl OriginalRun {
 
         // A find ends right after its failure, and the original may only be slower. But nobody repairs the find's faults, so a
         // later stall says nothing about a failure that is none.
-        let is_safety = |flaw: &FlawKind| !is_stall(&mended, &flaw.clone().into());
+        let is_safety = |flaw: &Flaw| !is_stall(&mended, flaw);
         play(&mut *run, failure.horizon(session, false));
         if let Some(how) = first_failure(&*run, &|flaw| failure.is_stall() || is_safety(flaw)) {
             return OriginalRun::Fails(told!([how], "{how}, if the run goes on", "如果运行继续下去，{how}"));
@@ -114,8 +113,8 @@ fn play(run: &mut dyn Session, until: Time) {
 }
 
 /// The earliest failure that `counts`, with its time.
-fn first_failure(run: &dyn Session, counts: &dyn Fn(&FlawKind) -> bool) -> Option<Bilingual> {
-    let failures = kinds(run, None).into_iter().filter(|(_, flaw)| flaw.is_refutation() && counts(flaw));
+fn first_failure(run: &dyn Session, counts: &dyn Fn(&Flaw) -> bool) -> Option<Bilingual> {
+    let failures = flaws(run).into_iter().filter(|(_, flaw)| flaw.is_failure() && counts(flaw));
     let (event, flaw) = failures.min_by_key(|(event, _)| *event)?;
     let (flaw, at) = (flaw.localise(), run.trace().event(event)?.at.0 / 1_000_000);
     Some(told!([flaw], "{flaw} (at {at}ms)", "{flaw}（在 {at}ms）"))

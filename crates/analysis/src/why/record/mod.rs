@@ -5,7 +5,7 @@ pub(super) mod request;
 
 use super::TreeStep;
 use super::changes::Change;
-use super::value::{Printer, at, is_empty};
+use super::value::{Printer, is_empty, part_at};
 use crate::tolerance::early_timeouts::lateness;
 use netsplit_sim::{Bilingual, EventId, InterventionKind, MsgId, NodeId, Span, Time};
 use request::Request;
@@ -314,7 +314,7 @@ impl Record {
     pub fn has_after(&self, event: EventId, path: &[TreeStep], value: &Value) -> bool {
         let Some(node) = self[event].node else { return false };
         match self.changes_of(node, path, EventId(0)..EventId(event.0 + 1)).pop().map(|last| &self[last]) {
-            Some(last) => path.strip_prefix(&last.path[..]).is_some_and(|rest| at(&last.new, rest) == value),
+            Some(last) => path.strip_prefix(&last.path[..]).is_some_and(|rest| part_at(&last.new, rest) == value),
             None => is_empty(value),
         }
     }

@@ -1,6 +1,6 @@
 //! A client's request, with the values that it writes.
 
-use crate::performance::requests::tag;
+use crate::variant::variant_name;
 use crate::why::TreeStep;
 use crate::why::value::{Printer, bare, contains, is_word, named_parts, parts, size, variant};
 use netsplit_protocols::about::{REFUSALS, UNKNOWN};
@@ -56,7 +56,7 @@ pub(in crate::why) struct Written {
 
 impl Outcome {
     pub fn of(op: &OpNow) -> Outcome {
-        match op.answer.as_ref().map(|(.., answer)| tag(answer)) {
+        match op.answer.as_ref().map(|(.., answer)| variant_name(answer)) {
             None | Some(UNKNOWN) => Outcome::Unknown,
             Some(name) if REFUSALS.contains(&name) => Outcome::Refused,
             Some(_) => Outcome::Served,

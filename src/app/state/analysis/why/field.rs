@@ -86,7 +86,7 @@ impl Why {
             events.extend(chain.links.iter().map(|link: &ChainLink| link.event));
             events.extend(chain.links.iter().filter_map(|link| match link.reason {
                 Reason::Sent(by) | Reason::Armed(by) | Reason::Stored(by) => Some(by),
-                Reason::Wrote { .. } | Reason::Shows => None,
+                Reason::Wrote { .. } => None,
             }));
         }
         self.lit = Lit::of(events, session.trace());
