@@ -99,8 +99,8 @@ pub fn work(task: &str, say: &Function) -> Result<(), JsError> {
         return Ok(());
     }
     if let Ok(task) = serde_json::from_str::<ExplainTask>(task) {
-        if let Some(explanation) = explain_link(&task, &mut |news| tell(say, &news)) {
-            tell(say, &ExplainNews::Explained(Box::new(explanation)));
+        if let Some(story) = explain_link(&task, &mut |news| tell(say, &news)) {
+            tell(say, &ExplainNews::Explained(Box::new(story)));
         }
         return Ok(());
     }

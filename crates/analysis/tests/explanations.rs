@@ -4,7 +4,7 @@ mod told;
 
 use netsplit_analysis::flaws::flaws;
 use netsplit_analysis::why::{
-    Explanation, Failure, Sentence, Step, all_needed, explain, explain_with_progress, steps, story_of,
+    Failure, Sentence, Step, Story, all_needed, contradiction_of, explain, steps,
 };
 use netsplit_run::link::decode;
 use netsplit_run::{Progress, Scenario, Session, file, gallery, open, open_link};
@@ -18,43 +18,42 @@ fn played(scenario: Scenario) -> Box<dyn Session> {
 }
 
 /// Explains the first failure, and checks what holds for every explanation.
-fn explained(scenario: Scenario, name: &str) -> (Box<dyn Session>, Explanation) {
+fn explained(scenario: Scenario, name: &str) -> (Box<dyn Session>, Story) {
     let mut session = played(scenario);
     let failure = Failure::all(&*session).into_iter().next().expect("it fails");
     assert_eq!(failure.name, name);
     let before = (session.cursor(), session.hash());
-    let explanation = explain_with_progress(&mut *session, &failure, None, &mut |_| {});
+    let story = explain(&mut *session, &failure, None, None, &mut |_| {});
     assert_eq!((session.cursor(), session.hash()), before, "{name}");
-    let Explanation { story, steps, decisive, evidence, events, .. } = &explanation;
-    assert_eq!(story[0].event, Some(failure.event));
-    explanation.neighbour.iter().for_each(|it| has_a_failing_and_a_holding_branch(&it.link, name));
-    for Sentence { text, event, .. } in story.iter().chain(evidence) {
+    let Story { details, decisive, evidence, events, .. } = &story;
+    story.neighbour.iter().for_each(|it| has_a_failing_and_a_holding_branch(&it.link, name));
+    let contradiction = Sentence { text: contradiction_of(&failure), event: Some(failure.event) };
+    for Sentence { text, event, .. } in [contradiction].iter().chain(&reasons(&story)).chain(evidence) {
         // A script's `fail` and its bugs are in its author's words.
         let is_quoted =
             text.en.split_once(' ').is_some_and(|(_, words)| file::print(session.scenario()).contains(words));
         assert!(!text.zh.is_ascii() || is_quoted, "no Chinese: {text:?}");
         assert!(event.is_none_or(|event| events.contains(&event)), "the diagram lacks {text:?}");
     }
-    assert!(steps.iter().chain(decisive).all(|step| events.contains(&step.event)), "{name}");
-    let drawn = story_of(&explanation);
+    assert!(details.iter().chain(decisive).all(|step| events.contains(&step.event)), "{name}");
     assert!(
-        drawn.steps.iter().filter(|it| !it.is_folded).map(|it| it.event).eq(steps.iter().map(|it| it.event)),
+        story.steps.iter().filter(|it| !it.is_folded).map(|it| it.event).eq(details.iter().map(|it| it.event)),
         "{name}"
     );
     assert!(
-        steps.is_sorted_by_key(|it| it.event) && steps.last().is_some_and(|it| it.event <= failure.event),
+        details.is_sorted_by_key(|it| it.event) && details.last().is_some_and(|it| it.event <= failure.event),
         "{name}"
     );
-    for step in drawn.steps.iter().filter(|step| !step.is_folded) {
+    for step in story.steps.iter().filter(|step| !step.is_folded) {
         let text = step.text().en;
         let digits = |rest: &str| rest.split(|sign: char| !sign.is_ascii_digit()).next()?.parse::<usize>().ok();
         for cited in text.split("step ").skip(1).filter_map(digits) {
-            assert!(!drawn.steps[cited - 1].is_folded, "{name}: a folded step is named in {text:?}");
+            assert!(!story.steps[cited - 1].is_folded, "{name}: a folded step is named in {text:?}");
         }
     }
-    for arrow in &drawn.arrows {
+    for arrow in &story.arrows {
         let ends = [(arrow.sent, arrow.from), (arrow.received, arrow.to)];
-        assert!(ends.iter().all(|(step, node)| step.is_none_or(|it| drawn.steps[it].node == Some(*node))), "{arrow:?}");
+        assert!(ends.iter().all(|(step, node)| step.is_none_or(|it| story.steps[it].node == Some(*node))), "{arrow:?}");
         // It must be drawn as arriving after every step that its receiver took while it was on its way.
         let arrival = match session.trace().message(arrow.message).unwrap().fate {
             Fate::Delivered(event) => event,
@@ -63,11 +62,11 @@ fn explained(scenario: Scenario, name: &str) -> (Box<dyn Session>, Explanation) 
         let Some(sent) = arrow.sent.filter(|_| !arrow.is_lost) else { continue };
         let end =
             if arrow.is_in_flight { usize::MAX } else { arrow.received.or(arrow.arrives_before).unwrap_or(sent + 1) };
-        for (index, step) in drawn.steps.iter().enumerate().skip(sent + 1).filter(|(_, it)| it.node == Some(arrow.to)) {
+        for (index, step) in story.steps.iter().enumerate().skip(sent + 1).filter(|(_, it)| it.node == Some(arrow.to)) {
             assert_eq!(index < end, step.event < arrival, "{name}: step {} and {arrow:?}", step.number);
         }
     }
-    (session, explanation)
+    (session, story)
 }
 
 fn has_a_failing_and_a_holding_branch(link: &str, name: &str) {
@@ -80,7 +79,7 @@ fn has_a_failing_and_a_holding_branch(link: &str, name: &str) {
     assert!(Failure::named(&*failing, name).is_some(), "{name}");
 }
 
-fn change(why: &Explanation) -> &str {
+fn change(why: &Story) -> &str {
     &why.neighbour.as_ref().expect("a small change avoids it").change.text.en
 }
 
@@ -103,13 +102,25 @@ fn english(sentences: &[Sentence]) -> String {
     sentences.iter().map(|sentence| sentence.text.en.as_str()).collect::<Vec<_>>().join("\n")
 }
 
+/// The unusual settings, the cause, and the change that avoids the failure, as far as they are known.
+fn reasons(why: &Story) -> Vec<Sentence> {
+    let known = [&why.settings, &why.cause].into_iter().filter(|text| !text.en.is_empty());
+    let plain = known.map(|text| Sentence { text: text.clone(), event: None });
+    plain.chain(why.neighbour.iter().map(|it| it.change.clone())).collect()
+}
+
+/// The contradiction and its reasons.
+fn outline(why: &Story) -> String {
+    format!("{}\n{}", why.contradiction.en, english(&reasons(why)))
+}
+
 /// The whole story, with a line for each step.
-fn lines(why: &Explanation) -> String {
-    let steps = story_of(why).steps.iter().zip(1..).map(|(step, number)| {
+fn lines(why: &Story) -> String {
+    let steps = why.steps.iter().zip(1..).map(|(step, number)| {
         let code = step.line.as_ref().map(|(row, code)| format!(" // {row}: {code}")).unwrap_or_default();
         format!("\n{number} {}{code}", step.text().en)
     });
-    english(&why.story) + "\n" + &story_of(why).origin.en + &steps.collect::<String>()
+    outline(why) + "\n" + &why.origin.en + &steps.collect::<String>()
 }
 
 fn told(step: &Step) -> String {
@@ -202,7 +213,7 @@ fn a_duplicate_is_named_and_a_fault_that_does_not_matter_is_not() {
         { at = "106ms", crash = "n1" }, { at = "107ms", restart = "n1" }"#;
     let (_, why) = explained(of_script(&script, &(adds(&["b"]) + faults)), "once");
     says(change(&why), &["if n1's `add` to n2 of step", "is not duplicated, the run holds."]);
-    says(&told(why.steps.last().unwrap()), &["(a duplicate: it came in ", "line 10: tally[name] += 1"]);
+    says(&told(why.details.last().unwrap()), &["(a duplicate: it came in ", "line 10: tally[name] += 1"]);
 }
 
 /// n1 owns a size, and n2 polls it. Nothing keeps an old answer from replacing a newer one.
@@ -226,7 +237,7 @@ invariant rises {
 }
 ";
 
-fn with_a_late_answer() -> Explanation {
+fn with_a_late_answer() -> Story {
     let late = r#", { at = "165ms", delay = { from = "n1", to = "n2", nth = 4, by = "1s" } }"#;
     explained(of_script(POLLED, &(adds(&["a", "bb"]) + late)), "rises").1
 }
@@ -249,22 +260,21 @@ fn values_are_followed_back_to_their_requests() {
 #[test]
 fn repeated_polls_are_folded_but_no_change_of_a_value_in_dispute() {
     let why = with_a_late_answer();
-    let (folded, in_view): (Vec<_>, Vec<_>) = story_of(&why).steps.iter().partition(|step| step.is_folded);
+    let (folded, in_view): (Vec<_>, Vec<_>) = why.steps.iter().partition(|step| step.is_folded);
     assert!(folded.len() > 50 && folded.iter().all(|step| step.changes.is_empty()), "{}", lines(&why));
-    assert!(in_view.len() < 20 && why.left_out.is_none(), "{}", lines(&why));
+    assert!(in_view.len() < 20 && why.left_out.en.is_empty(), "{}", lines(&why));
 }
 
 #[test]
 fn two_leaders_are_seven_steps() {
     let (session, why) = explained(of_gallery("raft/vote-not-durable"), "election-safety");
-    let story = story_of(&why);
     assert_eq!(
-        (story.contradiction.en.as_str(), story.steps.len()),
+        (why.contradiction.en.as_str(), why.steps.len()),
         ("Each of n1 and n2 became leader of term 1 (steps 4, 7).", 7)
     );
     says(&lines(&why), &["3 n3 votes for n1", "5 n3 crashes and restarts: votedFor n1 → none", "without step 5,"]);
     assert_eq!(
-        (story.steps[2].summary.en.as_str(), story.steps[2].value.as_str()),
+        (why.steps[2].summary.en.as_str(), why.steps[2].value.as_str()),
         ("n3 votes for n1 in term 1: both logs are empty.", "votedFor = n1")
     );
     let (needed, all) = all_needed(&*session, &Failure::all(&*session)[0], &why);
@@ -284,8 +294,8 @@ invariant stays {
 }
 ";
     let why = explained(of_script(script, ""), "stays").1;
-    says(&lines(&why), &["The check says of n1: “has changed x”.", "x 1 → 2"]);
-    let values: Vec<_> = story_of(&why).conflicts.iter().map(|it| (&*it.variable, &*it.value)).collect();
+    says(&lines(&why), &["The check says of n1: “has changed x”", "x 1 → 2"]);
+    let values: Vec<_> = why.conflicts.iter().map(|it| (&*it.variable, &*it.value)).collect();
     assert_eq!(values, [("x", "2"), ("first", "1")]);
 }
 
@@ -301,7 +311,7 @@ invariant clean {
 }
 ";
     let why = explained(of_script(script, &adds(&["a", "b"])), "clean").1;
-    let values: Vec<_> = story_of(&why).conflicts.iter().map(|it| format!("{} = {}", it.variable, it.value)).collect();
+    let values: Vec<_> = why.conflicts.iter().map(|it| format!("{} = {}", it.variable, it.value)).collect();
     assert!(values.contains(&r#"marks.b = "bad""#.to_owned()) && !values.concat().contains("good"), "{values:?}");
 }
 
@@ -322,7 +332,7 @@ invariant good { for node in nodes { if durable(node.x) != \"good\" { fail \"is 
 ";
     let (_, why) = explained(of_script(script, &adds(&["bad"])), "good");
     says(&lines(&why), &["1 n1 gets the request `add bad`", r#"x "good" → "bad""#]);
-    says(&told(&why.steps[1]), &["reads: info = {link: 1}, role = \"leader\"\n"]);
+    says(&told(&why.details[1]), &["reads: info = {link: 1}, role = \"leader\"\n"]);
 }
 
 #[test]
@@ -388,7 +398,7 @@ invariant never {
 }
 ";
     let (_, why) = explained(of_script(script, &adds(&["a"])), "never");
-    says(&told(&why.steps[1]), &["n2 receives ask from n1", "line 4: on ask()"]);
+    says(&told(&why.details[1]), &["n2 receives ask from n1", "line 4: on ask()"]);
 }
 
 #[test]
@@ -408,7 +418,7 @@ invariant few {
 ";
     let text = format!("timeline = [{}]\n[protocol]\nscript = '''\n{script}'''\n[nodes]\nnode = 5\n", adds(&["a"]));
     let (_, why) = explained(file::parse(&text).unwrap(), "few");
-    assert_eq!((lines(&why).matches("voted false → true").count(), why.steps.len(), why.untold), (4, 9, 0));
+    assert_eq!((lines(&why).matches("voted false → true").count(), why.details.len(), why.steps.len()), (4, 9, 9));
 }
 
 #[test]
@@ -432,7 +442,7 @@ invariant few {
 ";
     let (_, why) = explained(of_script(script, &adds(&["a", "a", "a", "a", "a", "a", "b", "c"])), "few");
     assert!(!lines(&why).contains("tell(n: 1)"), "{}", lines(&why));
-    says(&told(why.steps.last().unwrap()), &["receives tell(n: 2)", "got 0 → 2"]);
+    says(&told(why.details.last().unwrap()), &["receives tell(n: 2)", "got 0 → 2"]);
 }
 
 #[test]
@@ -440,9 +450,9 @@ fn a_bug_that_is_not_the_cause_is_not_blamed() {
     let mut scenario = of_gallery("raft/lost-disk");
     scenario.bugs.push("vote-not-durable".to_owned());
     let (_, why) = explained(scenario, "leader-completeness");
-    assert_eq!((&story_of(&why).bug, &why.decisive), (&None, &None));
+    assert_eq!((&why.bug, &why.decisive), (&None, &None));
     says(change(&why), &["The triggers are faults in steps"]);
-    assert!(why.steps.iter().any(|step| step.text.en == "n2 stops and loses its disk"));
+    assert!(why.details.iter().any(|step| step.text.en == "n2 stops and loses its disk"));
 }
 
 const COPIED: &str = "\
@@ -471,7 +481,7 @@ fn a_lost_message_is_named_whatever_lost_it() {
     for loss in losses {
         let (_, why) = explained(of_script(COPIED, &format!("{PUT_AND_GET}, {loss}")), "linearizable");
         says(&lines(&why), &["sends copy(key: \"x\", value: \"7\") to n2 (lost", "the run holds"]);
-        assert!(story_of(&why).steps.iter().any(|step| step.is_trigger && !step.faults.is_empty()), "{loss}");
+        assert!(why.steps.iter().any(|step| step.is_trigger && !step.faults.is_empty()), "{loss}");
         assert_eq!(lines(&why).contains("The network heals"), loss.contains("heal"));
     }
 }
@@ -513,7 +523,7 @@ fn a_stale_read_is_told_with_its_operations_and_the_way_of_the_value() {
         { at = "100ms", invoke = "n1", op = { put = { key = "x", value = "7" } } },
         { at = "105ms", invoke = "n2", op = { get = { key = "x" } } }"#;
     let (session, why) = explained(of_script(script, timeline), "linearizable");
-    says(&english(&why.story), &["A stale read: n2 found no value although n1 had written 7"]);
+    says(&outline(&why), &["A stale read: n2 found no value although n1 had written 7"]);
     says(change(&why), &["if n1's `copy` to n2 of step 3 arrives before step 4"]);
     says(&english(&why.evidence), &["n1: put x 7", "n2: get x → absent"]);
     assert_eq!(why.needed.as_ref().unwrap().events, [EventId(4), EventId(5)]);
@@ -539,9 +549,9 @@ const LOCK: &str = r#"{ at = "100ms", invoke = "n1", op = { lock = {} } }"#;
 #[test]
 fn a_deadlock_names_who_waits_for_whom() {
     let (_, why) = explained(of_script(POLITE, &format!("{LOCK}, {}", LOCK.replace("n1", "n2"))), "deadlock");
-    says(&english(&why.story), &["n1, n2 wait for each other"]);
+    says(&outline(&why), &["n1, n2 wait for each other"]);
     says(&english(&why.evidence), &["n1 has not answered `lock` of step 1", "it sent ask to n2", "it sent ask to n1"]);
-    assert!(why.steps.iter().any(|step| told(step).contains("`caller == none` is false")));
+    assert!(why.details.iter().any(|step| told(step).contains("`caller == none` is false")));
 }
 
 #[test]
@@ -568,8 +578,8 @@ eventually finishes {
 }
 ";
     let (session, why) = explained(of_script(script, ""), "finishes");
-    says(&english(&why.story), &["reads done, which changes only in line 5 of `on hello(n)`"]);
-    assert!(why.steps.len() < 8 && session.violations()[0].event.0 > 50);
+    says(&outline(&why), &["reads done, which changes only in line 5 of `on hello(n)`"]);
+    assert!(why.details.len() < 8 && session.violations()[0].event.0 > 50);
     says(&lines(&why), &["no variable changes", "`n > 1` is false"]);
 }
 
@@ -591,15 +601,15 @@ eventually settled {
 }
 '''";
     let (_, why) = explained(file::parse(text).unwrap(), "settled");
-    let all = english(&why.story) + &why.steps.iter().map(told).collect::<String>();
+    let all = outline(&why) + &why.details.iter().map(told).collect::<String>();
     says(&all, &["b1: “is not paid”", "reads paid", "line 4", "p1 receives bill from b1"]);
     // The last step is always in view.
     assert_eq!(all.matches("w1's timer").count(), 1, "{all}");
 }
 
 /// The steps in view, a line each.
-fn in_view(why: &Explanation) -> String {
-    story_of(why).steps.iter().filter(|step| !step.is_folded).map(|step| step.text().en + "\n").collect()
+fn in_view(why: &Story) -> String {
+    why.steps.iter().filter(|step| !step.is_folded).map(|step| step.text().en + "\n").collect()
 }
 
 #[test]
@@ -641,8 +651,8 @@ eventually finishes { if not nodes[0].done { fail \"is not done\" at nodes[0] } 
 #[test]
 fn a_gallery_is_shown_without_its_photo() {
     let (_, why) = explained(of_gallery("causal-kv/no-dependency-check"), "causal");
-    says(&why.story[0].text.en, &["n6 shows gallery=beach before its site has photo=beach"]);
-    says(&why.steps[0].text.en, &["put photo"]);
+    says(&why.contradiction.en, &["n6 shows gallery=beach before its site has photo=beach"]);
+    says(&why.details[0].text.en, &["put photo"]);
 }
 
 #[test]
@@ -658,11 +668,12 @@ fn a_rule_that_only_derails_the_run_is_not_the_decisive_one() {
 fn a_long_explanation_keeps_the_steps_of_its_story() {
     let mut session = played(of_gallery("raft-kv/stale-read"));
     let failure = Failure::all(&*session).remove(0);
-    let why = explain(&mut *session, &failure, 10);
-    assert!(why.untold > 0 && why.steps.len() < explain(&mut *session, &failure, 1_000).steps.len());
+    let mut in_steps = |most| explain(&mut *session, &failure, None, Some(most), &mut |_| {});
+    let why = in_steps(10);
+    assert!(why.details.len() < why.steps.len() && why.details.len() < in_steps(1_000).details.len());
     let decisive = why.decisive.unwrap().event;
     assert!(matches!(session.trace().event(decisive).unwrap().what, What::Deliver(_)));
-    assert!([decisive, failure.event].iter().all(|event| why.steps.iter().any(|step| step.event == *event)));
+    assert!([decisive, failure.event].iter().all(|event| why.details.iter().any(|step| step.event == *event)));
     assert!(Failure::named(&*session, "linearizable").is_some() && Failure::named(&*session, "deadlock").is_none());
 }
 
@@ -671,15 +682,15 @@ fn every_failure_of_the_gallery_has_its_faults_in_view() {
     for scenario in gallery::entries().map(|entry| of_gallery(&entry.full_name())) {
         let Some(failure) = Failure::all(&*played(scenario.clone())).into_iter().next() else { continue };
         let (_, why) = explained(scenario, failure.name);
-        let mut folded = story_of(&why).steps.iter().filter(|step| step.is_folded);
-        assert!(!why.steps.is_empty() && folded.all(|step| step.faults.is_empty()), "{}", lines(&why));
+        let mut folded = why.steps.iter().filter(|step| step.is_folded);
+        assert!(!why.details.is_empty() && folded.all(|step| step.faults.is_empty()), "{}", lines(&why));
     }
 }
 
 #[test]
 fn a_check_in_rust_marks_its_own_facts_and_not_a_variable_that_changes_beside_them() {
     let (_, why) = explained(of_gallery("ben-or/decides-at-f"), "agreement");
-    let marked = story_of(&why).steps.iter().filter(|step| step.is_conflict).map(|step| step.label());
+    let marked = why.steps.iter().filter(|step| step.is_conflict).map(|step| step.label());
     assert_eq!(
         marked.map(|it| format!("{} {}", it.en, it.zh)).collect::<Vec<_>>(),
         ["decided 1 决定了 1", "decided 0 决定了 0"]
@@ -697,7 +708,7 @@ fn a_script_can_fail_where_no_invariant_reports_it() {
 #[test]
 fn figure_8_has_its_elections_in_view_and_its_triggers_apart_from_the_bug() {
     let (_, why) = explained(of_gallery("raft/figure-8-rule-off"), "leader-completeness");
-    let in_view: Vec<_> = story_of(&why).steps.iter().filter(|step| !step.is_folded).collect();
+    let in_view: Vec<_> = why.steps.iter().filter(|step| !step.is_folded).collect();
     let text: String = in_view.iter().map(|step| step.text().en).collect();
     says(&text, &["leads term 2", "`put x 2`", "leads term 3", "`put x 3`", "leads term 4", "leads term 5"]);
     let decisive = in_view.iter().find(|step| step.is_decisive).unwrap();
@@ -708,7 +719,7 @@ fn figure_8_has_its_elections_in_view_and_its_triggers_apart_from_the_bug() {
 fn a_harmless_write_is_not_blamed_for_a_lost_invalidation() {
     let (_, why) = explained(of_gallery("cache/lost-invalidation"), "cache_catches_up");
     says(&told(why.decisive.as_ref().unwrap()), &[r#"rows.x "1" → "2""#]);
-    assert!(story_of(&why).steps.iter().all(|step| step.line.is_none()));
+    assert!(why.steps.iter().all(|step| step.line.is_none()));
 }
 
 #[test]
@@ -724,7 +735,7 @@ invariant first { if nodes[0].up and nodes[0].job != none and nodes[0].job.life 
     let crash = r#", { at = "150ms", crash = "n1" }, { at = "160ms", restart = "n1" }"#;
     let (_, why) = explained(of_script(script, &(adds(&["a", "a"]) + crash)), "first");
     says(&lines(&why), &["of n1: “line is busy”", "`add a`: job = {life: 1", "`add a`: job = {life: 2"]);
-    assert!(story_of(&why).steps.iter().all(|step| !step.is_decisive && !step.is_folded));
+    assert!(why.steps.iter().all(|step| !step.is_decisive && !step.is_folded));
 }
 
 #[test]
@@ -775,7 +786,7 @@ invariant few { if nodes[0].up and nodes[0].laps > 2100 { fail \"is dizzy\" at n
 ";
     let until = netsplit_sim::Time::ZERO + netsplit_sim::Span::secs(30);
     let (_, why) = explained(Scenario { until, ..of_script(script, "") }, "few");
-    assert_eq!(story_of(&why).steps.len(), 2_000);
+    assert_eq!(why.steps.len(), 2_000);
 }
 
 #[test]
@@ -815,7 +826,7 @@ invariant all_back {
 ";
 
 /// Both readers answer the recall, and only then n2 gets its loan.
-fn with_a_late_loan() -> Explanation {
+fn with_a_late_loan() -> Story {
     let moves = r#"{ at = "0s", after = 3, by-hand = true }, { at = "1ms", invoke = "n1", op = { lend = {} } },
         { at = "51ms", fire = "n1", timer = "recall" },
         { at = "70ms", deliver = { from = "n1", to = "n2", nth = 1 } },
@@ -859,7 +870,7 @@ invariant patient { for node in nodes { if node.gave_up { fail \"has given up\" 
 ";
 
 fn settings(scenario: Scenario) -> String {
-    story_of(&explained(scenario, "patient").1).settings.en.clone()
+    explained(scenario, "patient").1.settings.en
 }
 
 #[test]
@@ -902,7 +913,7 @@ fn an_overdue_timer_is_late_and_never_early() {
     let by_hand =
         format!("{write}, {{ at = '2ms', by-hand = true }}, {{ at = '301ms', fire = 'n1', timer = 'check' }}");
     let (_, why) = explained(of_script(APPLIES_LATER, &by_hand), "fresh");
-    says(&story_of(&why).settings.en, &["n1's timer `apply` is late", "250ms overdue"]);
+    says(&why.settings.en, &["n1's timer `apply` is late", "250ms overdue"]);
 
     let paused = format!(
         "{write}, {{ at = '2ms', pause = 'n1' }}, {{ at = '401ms', resume = 'n1' }}, \

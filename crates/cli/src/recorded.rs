@@ -5,7 +5,7 @@ use crate::terminal::{Style, verdict};
 use crate::why::{explained, export, print_story, print_text};
 use crate::{CommandError, ExitStatus, exchange};
 use netsplit_analysis::Conclusion;
-use netsplit_analysis::why::{recorded_failure, story_of};
+use netsplit_analysis::why::recorded_failure;
 use netsplit_exchange::{RecordedTest, Replay};
 use netsplit_run::Session;
 use netsplit_text::line;
@@ -60,13 +60,13 @@ pub fn why(how: &WhyArgs, out: &mut impl Write) -> Result<ExitStatus, CommandErr
     let Some(failure) = recorded_failure(&replay) else {
         return Err(exchange::refusal(&how.run, "the recorded test has passed, so there is no failure to explain"));
     };
-    let explanation = explained(&mut replay, &failure, None, how);
+    let story = explained(&mut replay, &failure, None, how);
     if how.json || how.to.is_some() {
-        export(&replay, how, &explanation, None, out)?;
-    } else if explanation.steps.is_empty() {
+        export(&replay, how, &story, None, out)?;
+    } else if story.details.is_empty() {
         print_without_steps(&test, out)?;
     } else {
-        print_story(&replay, story_of(&explanation), None, out)?;
+        print_story(&replay, &story, None, out)?;
         if how.all || !test.stderr.is_empty() {
             print_evidence(&test, out)?;
         }

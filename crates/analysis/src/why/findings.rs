@@ -242,6 +242,7 @@ impl<'a> Findings<'a> {
         all
     }
 
+    /// The story's sentences, steps and arrows. [`explain`](super::explain()) adds the rest.
     pub fn story(&self) -> Story {
         let Findings { session, failure, outline, .. } = self;
         let bug = self.culprit.as_ref().and_then(Culprit::bug);
@@ -277,6 +278,7 @@ impl<'a> Findings<'a> {
             origin: decisive.map(|(_, text)| text).unwrap_or_default(),
             trigger: self.triggers.text(outline).unwrap_or_default(),
             left_out: self.left_out(),
+            ..Story::default()
         }
     }
 

@@ -1,4 +1,4 @@
-//! Explains why a run failed, or why a field has its value. [`explain`] tells the story of a [`Failure`];
+//! Explains why a run failed, or why a field has its value. [`explain()`] tells the story of a [`Failure`];
 //! [`WriteSearch`] finds the event that wrote a field, and [`Needs`] the events that were necessary. `docs/why.md` defines
 //! the terms.
 //!
@@ -14,14 +14,14 @@
 //!
 //! `told/` tells the same findings in at most eight notes.
 //!
-//! An `Explanation` is plain data in both languages. So the command and the page tell the same, and a worker can
+//! A [`Story`] is plain data in both languages. So the command and the page tell the same, and a worker can
 //! compute it.
 
 pub(crate) mod changes;
 pub(crate) mod code;
 mod contradiction;
 mod dispute;
-pub(crate) mod explanation;
+mod explain;
 pub(crate) mod failure;
 mod faults;
 mod field;
@@ -48,8 +48,7 @@ pub use changes::{Change, changes};
 pub use code::recording::recorded_fault;
 pub use code::script::deciding_conditions;
 pub use contradiction::{contradiction_in_words, edge_in_words};
-pub use explanation::{Chance, Explanation, USUAL_STEPS, explain};
-pub use explanation::{all_needed, explain_against, explain_with_progress, story_of};
+pub use explain::{all_needed, explain};
 pub use failure::{DEADLOCK, Failure};
 pub use failure::{contradiction_of, recorded_failure, unknown_verdict, wrong_facts};
 pub use faults::fault_in_words;

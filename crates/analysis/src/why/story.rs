@@ -1,7 +1,10 @@
 //! The story of a failure as plain data, which the command prints and the page draws.
 
 use super::changes::Change;
-use super::text::{Sides, clauses};
+use super::needs::Answer;
+use super::neighbour::Neighbour;
+use super::step::Step;
+use super::text::{Sentence, Sides, clauses};
 use netsplit_sim::{Bilingual, EventId, MsgId, NodeId, Time, told};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -13,7 +16,7 @@ pub struct Story {
     /// The name of the invariant or the model, for the small print.
     pub name: String,
     /// The unusual network or disks that the failure rests on. It comes first, because it may be the whole cause.
-    #[serde(default, with = "Sides")]
+    #[serde(with = "Sides")]
     pub settings: Bilingual,
     /// What is wrong, in one sentence.
     #[serde(with = "Sides")]
@@ -38,6 +41,21 @@ pub struct Story {
     /// How many events are no step.
     #[serde(with = "Sides")]
     pub left_out: Bilingual,
+    /// The facts or operations that contradict each other, and who waits for what.
+    pub evidence: Vec<Sentence>,
+    /// For each step that is not folded, all that its event ran, read, changed and sent.
+    pub details: Vec<Step>,
+    /// The same for the step at which a bug or a change of the script makes the difference, with the rules that it switches off.
+    pub decisive: Option<Step>,
+    /// The events that are enough to cause it. Nothing if no set of events is, as for a wait that never ends. For a
+    /// program's test, the whole causal past.
+    pub needed: Option<Answer>,
+    /// The same run with one small change, which holds. Nothing if none was found.
+    pub neighbour: Option<Neighbour>,
+    /// Every event that the story names, in order.
+    pub events: Vec<EventId>,
+    /// The messages of its steps that never arrived, in order.
+    pub lost: Vec<MsgId>,
 }
 
 /// A variable or an answer that is part of the contradiction.
@@ -170,6 +188,11 @@ pub struct Arrow {
 }
 
 impl Story {
+    /// The event to point at: the decisive step, or else the one that the neighbour changes.
+    pub fn marked(&self) -> Option<EventId> {
+        self.decisive.as_ref().map(|step| step.event).or_else(|| self.neighbour.as_ref()?.change.event)
+    }
+
     /// The indexes of the steps that are folded into one.
     pub fn fold(&self, index: usize) -> Range<usize> {
         let folded = self.steps[..index].iter().rev().take_while(|step| step.is_folded).count();

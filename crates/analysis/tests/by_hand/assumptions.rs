@@ -2,7 +2,7 @@
 
 use netsplit_analysis::Conclusion;
 use netsplit_analysis::assumptions::{Assumption, breaches};
-use netsplit_analysis::why::{Failure, Story, USUAL_STEPS, explain, story_of};
+use netsplit_analysis::why::{Failure, Story, explain};
 use netsplit_run::by_hand::{make_move, waiting};
 use netsplit_run::fault_budget::FaultKind;
 use netsplit_run::{Progress, Scenario, Session, Tree, file, form, gallery, open};
@@ -99,7 +99,7 @@ fn expect(scenario: Scenario, moves: &str, verdict: &str, broken: &[Assumption])
 
 fn story(run: &mut dyn Session) -> Story {
     let failure = Failure::all(run).remove(0);
-    story_of(&explain(run, &failure, USUAL_STEPS)).clone()
+    explain(run, &failure, None, Some(7), &mut |_| {})
 }
 
 #[test]

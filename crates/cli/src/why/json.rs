@@ -1,15 +1,14 @@
 //! The story as `netsplit why --json` prints it. docs/why.md describes the fields.
 
 use netsplit_analysis::why::{
-    Arrow, Change, Conflict, Explanation, OriginalRun, StoryStep, ToldRun, recorded_fault, story_of,
+    Arrow, Change, Conflict, OriginalRun, Story, StoryStep, ToldRun, recorded_fault,
 };
 use netsplit_run::Session;
 use netsplit_sim::{Bilingual, NodeId};
 use serde_json::{Map, Value, json};
 use std::collections::BTreeSet;
 
-pub fn story(session: &dyn Session, explanation: &Explanation, told: Option<&ToldRun>) -> Value {
-    let story = story_of(explanation);
+pub fn story(session: &dyn Session, story: &Story, told: Option<&ToldRun>) -> Value {
     let mut all = json!({
         "check": story.name,
         "settings": sentence(&story.settings),
@@ -21,7 +20,7 @@ pub fn story(session: &dyn Session, explanation: &Explanation, told: Option<&Tol
         "messages": Value::from_iter(story.arrows.iter().map(|it| message(session, it))),
         "decisive": sentence(&story.origin),
         "trigger": sentence(&story.trigger),
-        "link": explanation.neighbour.as_ref().map(|neighbour| &neighbour.link),
+        "link": story.neighbour.as_ref().map(|neighbour| &neighbour.link),
     });
     if let Some(told) = told {
         all["headline"] = json!(told.headline.en);

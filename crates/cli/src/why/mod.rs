@@ -12,8 +12,8 @@ use crate::play::to_the_end;
 use crate::terminal::Style;
 use crate::{CommandError, ExitStatus, mended};
 use netsplit_analysis::why::{
-    Answer, Asked, Chain, DEADLOCK, Explanation, Failure, Needs, StateField, Step, ToldRun, WriteSearch, all_needed,
-    explain_against, steps, story_of, tell_failure, unknown_verdict,
+    Answer, Asked, Chain, DEADLOCK, Failure, Needs, StateField, Step, Story, ToldRun, WriteSearch, all_needed,
+    explain, steps, tell_failure, unknown_verdict,
 };
 use netsplit_exchange::Sequence;
 use netsplit_run::{Scenario, Session};
@@ -54,11 +54,11 @@ fn of_failure(
         against::print_notes(told, out)?;
         return Ok(print_others(&others, out)?);
     }
-    let explanation = explained(session, &failure, original.as_ref(), how);
+    let story = explained(session, &failure, original.as_ref(), how);
     if how.json || how.to.is_some() {
-        return Ok(export(session, how, &explanation, told.as_ref(), out)?);
+        return Ok(export(session, how, &story, told.as_ref(), out)?);
     }
-    print_story(session, story_of(&explanation), Some(input), out)?;
+    print_story(session, &story, Some(input), out)?;
     let end = match failure.name {
         DEADLOCK => format!("the run ends in a deadlock at {}", failure.event),
         name if unknown_verdict(session).is_some_and(|it| it.name == name) => format!("{name} has no verdict"),
@@ -66,7 +66,7 @@ fn of_failure(
     };
     print_text(&end, Some(Style::Bad), out)?;
     match how.all {
-        true => print_all(session, &failure, &explanation, out)?,
+        true => print_all(session, &failure, &story, out)?,
         false => print_text(LEGEND, Some(Style::Faint), out)?,
     }
     Ok(print_others(&others, out)?)
@@ -85,23 +85,23 @@ pub fn explained(
     failure: &Failure,
     original: Option<&Scenario>,
     how: &WhyArgs,
-) -> Explanation {
-    explain_against(session, failure, original, if how.all { Some(usize::MAX) } else { how.steps }, &mut |_| {})
+) -> Story {
+    explain(session, failure, original, if how.all { Some(usize::MAX) } else { how.steps }, &mut |_| {})
 }
 
 /// Writes a story as `--to` or else `--json` asks.
 pub fn export(
     session: &dyn Session,
     how: &WhyArgs,
-    explanation: &Explanation,
+    story: &Story,
     told: Option<&ToldRun>,
     out: &mut impl Write,
 ) -> std::io::Result<()> {
-    let sequence = Sequence { story: story_of(explanation), names: session.names(), is_chinese: false, opened: &[] };
+    let sequence = Sequence { story, names: session.names(), is_chinese: false, opened: &[] };
     match how.to {
         Some(StoryFormat::Svg) => write!(out, "{}", sequence.svg()),
         Some(StoryFormat::Mermaid) => write!(out, "{}", sequence.mermaid()),
-        None => writeln!(out, "{}", json::story(session, explanation, told)),
+        None => writeln!(out, "{}", json::story(session, story, told)),
     }
 }
 
@@ -130,16 +130,16 @@ fn failure(session: &dyn Session, input: &Input, wanted: &str) -> Result<(Failur
 fn print_all(
     session: &dyn Session,
     failure: &Failure,
-    explanation: &Explanation,
+    story: &Story,
     out: &mut impl Write,
 ) -> std::io::Result<()> {
     writeln!(out, "\nthe evidence:")?;
-    explanation.evidence.iter().try_for_each(|sentence| writeln!(out, "  {}", line(&sentence.text.en)))?;
+    story.evidence.iter().try_for_each(|sentence| writeln!(out, "  {}", line(&sentence.text.en)))?;
     out.flush()?;
-    let (needed, all) = all_needed(session, failure, explanation);
+    let (needed, all) = all_needed(session, failure, story);
     let (needed_steps, others): (Vec<_>, Vec<_>) =
         all.iter().partition(|step| needed.as_ref().is_some_and(|it| it.events.contains(&step.event)));
-    let decisive = story_of(explanation).steps.iter().find(|step| step.is_decisive).map(|step| step.event);
+    let decisive = story.steps.iter().find(|step| step.is_decisive).map(|step| step.event);
     let mark = |step: &Step| if Some(step.event) == decisive { '>' } else { ' ' };
     writeln!(out, "\n{}", needed.as_ref().map_or(NO_EVENTS.to_owned(), counted))?;
     needed_steps.iter().try_for_each(|step| print_step(step, mark(step), out))?;
@@ -147,7 +147,7 @@ fn print_all(
         writeln!(out, "\nthe story also has:")?;
         others.iter().try_for_each(|step| print_step(step, mark(step), out))?;
     }
-    explanation
+    story
         .neighbour
         .iter()
         .try_for_each(|it| writeln!(out, "\nthe run that holds, with this one as its other branch:\n{}", it.link))

@@ -9,7 +9,7 @@ mod facts;
 mod paragraphs;
 pub(crate) mod voice;
 
-use super::explanation::{Gathered, after_failure};
+use super::explain::{Gathered, after_failure};
 use super::failure::Failure;
 use super::findings::Findings;
 use super::mended::original::OriginalRun;

@@ -135,7 +135,7 @@ fn footer(app: &App, why: &Why, sequence: Sequence) -> Html {
         html! { <button type="button" class="link" {onclick}>{ app.say(label) }</button> }
     };
     // An embedded page has no room for two runs.
-    let neighbour = why.explanation.as_ref().and_then(|it| it.neighbour.as_ref()).filter(|_| !app.state().ui.embedded);
+    let neighbour = why.story().and_then(|it| it.neighbour.as_ref()).filter(|_| !app.state().ui.embedded);
     let compare = neighbour.map(|neighbour| {
         let (app, run) = (app.clone(), neighbour.link.clone());
         link(COMPARE, Callback::from(move |_| compare::with_neighbour(&app, &run)))

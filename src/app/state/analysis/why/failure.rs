@@ -6,7 +6,7 @@ use crate::app::state::playing::run::CurrentRun;
 use crate::locale::Language;
 use crate::worker::{ExplainNews, ExplainTask, explain_link};
 use netsplit_analysis::why::{
-    Conflict, DEADLOCK, Explanation, Failure, Story, contradiction_of, story_of, wrong_facts,
+    Conflict, DEADLOCK, Failure, Story, contradiction_of, wrong_facts,
 };
 use netsplit_draw::Lit;
 use netsplit_exchange::Sequence;
@@ -76,7 +76,7 @@ impl WhyState {
                 WorkerMessage::Part(text) => match serde_json::from_str(&text) {
                     Ok(ExplainNews::Contradiction { en, zh }) => why.contradiction = Some(Bilingual { en, zh }),
                     Ok(ExplainNews::Percent(percent)) => why.percent = percent,
-                    Ok(ExplainNews::Explained(explanation)) => why.explanation = Some(*explanation),
+                    Ok(ExplainNews::Explained(story)) => why.story = Some(*story),
                     Err(_) => {}
                 },
                 WorkerMessage::Failed(_) => self.worker = None,
@@ -88,10 +88,10 @@ impl WhyState {
         };
         let is_small = task.link.cursor.events <= MOST_WITHOUT_WORKER;
         if self.worker.is_none() && is_small && !Capabilities::of(&task.link.scenario).needs_runtime {
-            why.explanation = explain_link(&task, &mut |_| ());
+            why.story = explain_link(&task, &mut |_| ());
         }
-        if let Some(found @ Explanation { events, lost, .. }) = &why.explanation {
-            why.lit = Lit::of(events.clone(), session.trace()).explaining(lost, found.marked());
+        if let Some(story) = &why.story {
+            why.lit = Lit::of(story.events.clone(), session.trace()).explaining(&story.lost, story.marked());
         }
         true
     }
@@ -105,7 +105,7 @@ impl Why {
 
     /// The failure's story, once it is found.
     pub fn story(&self) -> Option<&Story> {
-        self.explanation.as_ref().map(story_of)
+        self.story.as_ref()
     }
 
     /// The story with its open folds, still without names and a language.

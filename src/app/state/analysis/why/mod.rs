@@ -7,7 +7,7 @@ use crate::app::browser::worker_client::WorkerClient;
 use crate::app::state::playing::run::CurrentRun;
 use crate::worker::ExplainTask;
 use netsplit_analysis::why::{
-    Answer, Chain, Explanation, Failure, Needs, Passage, StateField, Unanswered, WriteSearch,
+    Answer, Chain, Failure, Needs, Passage, StateField, Story, Unanswered, WriteSearch,
 };
 use netsplit_draw::Lit;
 use netsplit_run::Cursor;
@@ -93,7 +93,7 @@ pub(crate) struct Why {
     /// Whether the story has been on the screen since it was asked for.
     pub was_shown: bool,
     /// Why it failed.
-    pub explanation: Option<Explanation>,
+    story: Option<Story>,
     /// What stands out in the diagram.
     pub lit: Lit,
     /// What its events left and changed.
@@ -209,7 +209,7 @@ impl Why {
             worded_violation: None,
             opened: Vec::new(),
             was_shown: false,
-            explanation: None,
+            story: None,
             lit: Lit::default(),
             passages: Vec::new(),
         }

@@ -1,122 +1,39 @@
-//! Explains a failure: a story, and the steps that led there.
+//! Explains a failure: replays its run, and makes the [`Story`] of it.
 
 use super::code::{Code, code_of, recording};
 use super::dispute::{Held, disputed_values, held_values};
 use super::failure::Failure;
 use super::findings::Findings;
 use super::needs::{Answer, Needs, pasts};
-use super::neighbour::Neighbour;
 use super::record::{Input, Record};
 use super::recorder::record;
 use super::step::{Step, detailed, steps};
 use super::story::Story;
-use super::text::Sentence;
 use crate::flaws::TEST_PASSES;
 use netsplit_run::{Capabilities, Scenario, Session};
 use netsplit_sim::trace::What;
-use netsplit_sim::{Bilingual, EventId, MsgId, Time};
-use serde::{Deserialize, Serialize};
+use netsplit_sim::EventId;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A number of steps that fits a glance, for [`explain`]. The command and the page keep every needed step in view.
-pub const USUAL_STEPS: usize = 7;
 /// The changes and messages of so many events before a failure are looked at, and of so many after an earlier fact.
 const LAST_EVENTS: u32 = 20_000;
 const AROUND_FACT: u32 = 500;
 const MOST_EVIDENCE: usize = 24;
 
-/// Why a run failed.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Explanation {
-    /// The contradiction; then unusual settings, its cause and the change that avoids it, as far as they are known.
-    pub story: Vec<Sentence>,
-    /// The facts or operations that contradict each other, and who waits for what.
-    pub evidence: Vec<Sentence>,
-    /// The step at which a bug that is switched on makes the difference, with each line that ran.
-    pub decisive: Option<Step>,
-    /// Always empty. [`Explanation::neighbour`] says what decided the outcome.
-    pub chances: Vec<Chance>,
-    /// The events that are enough to cause it. Nothing if no set of events is, as for a wait that never ends. For a
-    /// program's test, the whole causal past.
-    pub needed: Option<Answer>,
-    /// The steps that are not folded, in the order of the run.
-    pub steps: Vec<Step>,
-    /// How many steps are folded.
-    pub untold: usize,
-    /// Always empty: all steps have the values of the run.
-    pub differing: Vec<EventId>,
-    /// Every event that the explanation names, in order.
-    pub events: Vec<EventId>,
-    /// The messages of its steps that never arrived, in order.
-    pub lost: Vec<MsgId>,
-    /// The same run with one small change, which holds. Nothing if none was found.
-    #[serde(default)]
-    pub neighbour: Option<Neighbour>,
-    /// How many events are no step.
-    #[serde(default)]
-    pub left_out: Option<Sentence>,
-    #[serde(default)]
-    drawn: Story,
-}
-
-/// The story of an explanation, with all that a picture of it needs.
-pub fn story_of(explanation: &Explanation) -> &Story {
-    &explanation.drawn
-}
-
-impl Explanation {
-    /// The event to point at: the decisive step, or else the one that the neighbour changes.
-    pub fn marked(&self) -> Option<EventId> {
-        self.decisive.as_ref().map(|step| step.event).or_else(|| self.neighbour.as_ref()?.change.event)
-    }
-}
-
-/// How many other futures fail from the moment after an event. No explanation has any.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Chance {
-    /// The event.
-    pub event: EventId,
-    /// Its time.
-    pub at: Time,
-    /// So many futures fail...
-    pub failed: u32,
-    /// ...of so many with a verdict.
-    pub of: u32,
-}
-
-impl Chance {
-    /// Whether more than three quarters fail.
-    pub fn is_settled(&self) -> bool {
-        4 * self.failed > 3 * self.of
-    }
-}
-
-/// Explains a failure of a run in about `most_steps` steps. Its evidence and its triggers may take more. The
-/// work is bounded: some seconds at most, besides replaying the run a few times. The cursor ends where it was.
-pub fn explain(session: &mut dyn Session, failure: &Failure, most_steps: usize) -> Explanation {
-    explain_with_progress(session, failure, Some(most_steps), &mut |_| {})
-}
-
-/// Like [`explain`], and says now and then how many percent of the work are done. Without `most_steps`, it folds only
-/// repetitions, steps without an effect on the failure, and the quiet steps of a long story.
-pub fn explain_with_progress(
-    session: &mut dyn Session,
-    failure: &Failure,
-    most_steps: Option<usize>,
-    progress: &mut dyn FnMut(u8),
-) -> Explanation {
-    explain_against(session, failure, None, most_steps, progress)
-}
-
-/// Like [`explain_with_progress`]. If the run's script is a changed one of the `original`'s, the decisive step is the one in
-/// which the change acts.
-pub fn explain_against(
+/// Tells the story of a failure. The work is bounded: some seconds at most, besides replaying the run a few times. The cursor ends
+/// where it was.
+///
+/// If the run's script is a changed one of the `original`'s, the decisive step is the one in which the change acts. About
+/// `most_steps` steps stay in view, though the evidence and the triggers may take more. Without that number, it folds only
+/// repetitions, steps without an effect on the failure, and the quiet steps of a long story. `progress` hears now and then how many
+/// percent of the work are done.
+pub fn explain(
     session: &mut dyn Session,
     failure: &Failure,
     original: Option<&Scenario>,
     most_steps: Option<usize>,
     progress: &mut dyn FnMut(u8),
-) -> Explanation {
+) -> Story {
     if !Capabilities::of(session.scenario()).can_replay {
         return explain_log(session, failure, most_steps);
     }
@@ -140,9 +57,9 @@ pub(super) fn after_failure<T>(
 }
 
 /// Only the recording of a test has steps. They are in the order of real time, and the story has the recorded times.
-fn explain_log(session: &dyn Session, failure: &Failure, most_steps: Option<usize>) -> Explanation {
+fn explain_log(session: &dyn Session, failure: &Failure, most_steps: Option<usize>) -> Story {
     let contradiction = failure.sentence(&|_| None);
-    let mut drawn = Story { name: failure.name.to_owned(), contradiction, ..Story::default() };
+    let mut story = Story { name: failure.name.to_owned(), contradiction, ..Story::default() };
     if failure.name == TEST_PASSES
         && let Some(mut recording) = recording::read(session)
     {
@@ -152,32 +69,18 @@ fn explain_log(session: &dyn Session, failure: &Failure, most_steps: Option<usiz
         let mut findings = Findings::of(session, &failure, &recording.record, &recording, Vec::new(), None, false);
         findings.finish();
         findings.outline.fold(most_steps);
-        drawn = findings.story();
-        recording.renumber(&mut drawn, session.trace());
+        story = findings.story();
+        recording.renumber(&mut story, session.trace());
     }
     let mut events = BTreeSet::from_iter(failure.events().into_iter().chain([failure.event]));
-    let mut steps = Vec::new();
-    for step in &drawn.steps {
+    let mut details = Vec::new();
+    for step in &story.steps {
         events.insert(step.event);
         if !step.is_folded {
-            steps.push(Step { event: step.event, at: step.at, text: step.text(), details: Vec::new() });
+            details.push(Step { event: step.event, at: step.at, text: step.text(), details: Vec::new() });
         }
     }
-    Explanation {
-        story: vec![Sentence::at(failure.event, drawn.contradiction.clone())],
-        evidence: failure.evidence.clone(),
-        decisive: None,
-        chances: Vec::new(),
-        needed: None,
-        untold: drawn.steps.len() - steps.len(),
-        steps,
-        differing: Vec::new(),
-        events: Vec::from_iter(events),
-        lost: Vec::new(),
-        neighbour: None,
-        left_out: sentence(&drawn.left_out),
-        drawn,
-    }
+    Story { evidence: failure.evidence.clone(), details, events: Vec::from_iter(events), ..story }
 }
 
 /// What a replay of a failing run has gathered.
@@ -232,7 +135,7 @@ fn explain_played(
     original: Option<&Scenario>,
     most_steps: Option<usize>,
     progress: &mut dyn FnMut(u8),
-) -> Explanation {
+) -> Story {
     let mut gathered = Gathered::of(session, failure, progress);
     gathered.record.is_told_in_full = most_steps == Some(usize::MAX);
     let Gathered { code, record, needed, .. } = &gathered;
@@ -242,18 +145,16 @@ fn explain_played(
     findings.finish();
     progress(90);
     findings.outline.fold(most_steps);
-    let drawn = findings.story();
-    let shown: Vec<_> = drawn.steps.iter().filter(|step| !step.is_folded).map(|step| step.event).collect();
+    let story = findings.story();
+    let shown: Vec<_> = story.steps.iter().filter(|step| !step.is_folded).map(|step| step.event).collect();
     let evidence: Vec<_> = failure.evidence.iter().take(MOST_EVIDENCE).cloned().chain(findings.waits()).collect();
     let neighbour = findings.neighbour();
-    let mut story = vec![Sentence::at(failure.event, failure.sentence(&|_| None))];
-    story.extend(sentence(&drawn.settings));
-    story.extend(sentence(&drawn.cause).into_iter().chain(neighbour.as_ref().map(|it| it.change.clone())));
     let mut events = BTreeSet::from_iter(shown.iter().copied());
-    events.extend(story.iter().chain(&evidence).filter_map(|sentence| sentence.event));
+    events.extend(failure.event.some());
+    events.extend(neighbour.iter().map(|it| &it.change).chain(&evidence).filter_map(|sentence| sentence.event));
     // A message is drawn from the event that released it.
-    let is_in_view = |end: Option<usize>| end.is_some_and(|index| !drawn.steps[index].is_folded);
-    let arrows: Vec<_> = drawn.arrows.iter().filter(|it| is_in_view(it.received.or(it.sent))).collect();
+    let is_in_view = |end: Option<usize>| end.is_some_and(|index| !story.steps[index].is_folded);
+    let arrows: Vec<_> = story.arrows.iter().filter(|it| is_in_view(it.received.or(it.sent))).collect();
     events.extend(arrows.iter().filter_map(|arrow| Some(session.trace().message(arrow.message)?.cause)));
     let lost: BTreeSet<_> = arrows.iter().filter(|arrow| arrow.is_lost).map(|arrow| arrow.message).collect();
     let decisive = findings.divergence.as_ref().and_then(|divergence| {
@@ -261,25 +162,16 @@ fn explain_played(
         step.details.extend(divergence.details(session));
         Some(step)
     });
-    Explanation {
-        story,
+    Story {
         evidence,
+        details: detailed(record, &**code, &shown, !code.is_narrated()),
         decisive,
-        chances: Vec::new(),
         needed: needed.clone(),
-        steps: detailed(record, &**code, &shown, !code.is_narrated()),
-        untold: drawn.steps.len() - shown.len(),
-        differing: Vec::new(),
+        neighbour,
         events: Vec::from_iter(events),
         lost: Vec::from_iter(lost),
-        neighbour,
-        left_out: sentence(&drawn.left_out),
-        drawn,
+        ..story
     }
-}
-
-fn sentence(text: &Bilingual) -> Option<Sentence> {
-    (!text.en.is_empty()).then(|| Sentence::plain(text.clone()))
 }
 
 fn needed(
@@ -325,11 +217,11 @@ fn without_polls(session: &dyn Session, record: &Record, roots: &[EventId]) -> V
 
 /// The events that a failure needs, searched for also in a program's test. Then these and the story's steps, with all their
 /// details. The cursor must be after the failure.
-pub fn all_needed(session: &dyn Session, failure: &Failure, explanation: &Explanation) -> (Option<Answer>, Vec<Step>) {
+pub fn all_needed(session: &dyn Session, failure: &Failure, story: &Story) -> (Option<Answer>, Vec<Step>) {
     let is_searched = !code_of(session, failure.last).has_hidden_state();
-    let needed = if is_searched { explanation.needed.clone() } else { needed(session, failure, None, &mut |_| {}) };
+    let needed = if is_searched { story.needed.clone() } else { needed(session, failure, None, &mut |_| {}) };
     let events: Vec<EventId> = needed.iter().flat_map(|it| it.events.clone()).collect();
-    let all = steps(session, &events).into_iter().chain(explanation.steps.clone()).chain(explanation.decisive.clone());
+    let all = steps(session, &events).into_iter().chain(story.details.clone()).chain(story.decisive.clone());
     let by_event: BTreeMap<_, _> = all.map(|step| (step.event, step)).collect();
     (needed, by_event.into_values().collect())
 }
