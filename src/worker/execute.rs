@@ -3,7 +3,7 @@
 
 use super::engine::{EngineModule, connect};
 use super::error::WorkerError;
-use super::news::{Pace, outcome, tell};
+use super::news::{News, Pace, outcome, tell};
 use super::test_outcome::TestOutcome;
 use js_sys::{Date, Function, JsString};
 use netsplit_program::javascript::is_current_runtime;
@@ -173,7 +173,8 @@ pub fn execute(say: Function) -> bool {
     } else {
         CURRENT.set(Some(execution));
     }
-    tell(&say, &ExecutionNews::Executed { order, outputs: program::take_fresh(), reached, of, outcome, is_done });
+    let news = ExecutionNews::Executed { order, outputs: program::take_fresh(), reached, of, outcome, is_done };
+    tell(&say, &News::Execution(news));
     true
 }
 
@@ -186,7 +187,7 @@ fn trace(say: &Function) -> bool {
     }
     if !goes_on || tracing.pace.is_due() {
         let code = std::mem::take(&mut tracing.unreported).into_iter().collect();
-        tell(say, &ExecutionNews::Traced { order: tracing.order, code });
+        tell(say, &News::Execution(ExecutionNews::Traced { order: tracing.order, code }));
     }
     TRACING.set(goes_on.then_some(tracing));
     goes_on

@@ -5,8 +5,8 @@ use netsplit_run::{Link, Scenario, open_link};
 use netsplit_text::Bilingual;
 use serde::{Deserialize, Serialize};
 
-/// Asks a worker to explain a failure. If there is such a failure, it answers with [`ExplainNews`].
-#[derive(Serialize, Deserialize)]
+/// The failure to explain.
+#[derive(Clone, Serialize, Deserialize)]
 pub struct ExplainTask {
     /// The run, with its cursor after the failure.
     pub link: Box<Link>,

@@ -2,7 +2,8 @@
 //!
 //! Workers could share the visited states only with HTTP headers that a plain host does not send.
 
-use super::news::{Exploration, Extent, FoundRun, Gaps, Limits, Pace, Scope, SearchReport};
+use super::news::Pace;
+use super::search_report::{Exploration, Extent, FoundRun, Gaps, Limits, Scope, SearchReport};
 use netsplit_run::check::check;
 use netsplit_run::{Scenario, Unplayable, names};
 use netsplit_search::hunt::{Hunter, why_exploration_not_green};
@@ -27,13 +28,12 @@ pub fn explore(
     let Limits { requests, timeouts, crashes } = limits;
     let bounds = Bounds { requests, timeouts, crashes, depth: u32::MAX, memory: MEMORY, judging: true, reduced: true };
     let scope = Scope::from(space::Scope::of(base, bounds)?);
-    let begun = |extent, limits: Limits| Exploration {
+    let begun = |extent, limits| Exploration {
         extent,
         at_start: false,
         states: 0,
         depth: 0,
         limits,
-        requests: limits.requests,
         gambled: false,
         fixed: Vec::new(),
         constraint: constraint.clone(),

@@ -1,6 +1,6 @@
 //! Searches a changed script for a run that fails, and writes the notes that tell a find.
 
-use super::news::{Pace, tell};
+use super::news::{News, Pace, tell};
 use js_sys::Function;
 use netsplit_analysis::why::{Failure, OriginalRun, tell_failure};
 use netsplit_run::edits::{Edit, edits};
@@ -14,39 +14,30 @@ use serde::{Deserialize, Serialize};
 use std::cell::RefCell;
 use wasm_bindgen::JsError;
 
-/// What a worker is asked. It answers with [`FindNews`].
+/// What the search of a changed script says.
 #[derive(Serialize, Deserialize)]
-pub(crate) enum FindTask {
-    /// Searches its part until it finds an unsafe run, or has done so many percent of a round. A worker that has searched
-    /// before goes on from there.
-    SearchChange { original: Box<Scenario>, changed: Box<Scenario>, part: u64, of: u64, percent: u32 },
-    /// Writes the notes of a failing run.
-    WriteNotes { find: Box<Scenario>, original: Option<Box<Scenario>> },
-}
-
-#[derive(Serialize, Deserialize)]
-pub(crate) enum FindNews {
+pub(crate) enum ChangeNews {
     Searched(ChangeProgress),
     Unsafe(Box<Scenario>),
     /// The search goes on, because an unsafe run would outrank it.
     Stalls(Box<Scenario>),
-    /// The file of notes. A failure without a story, such as a missed expectation, has none.
-    Notes(Option<String>),
 }
 
 thread_local! {
     static SEARCH: RefCell<Option<ChangeSearch>> = const { RefCell::new(None) };
 }
 
-pub(super) fn work(task: FindTask, say: &Function) -> Result<(), JsError> {
-    match task {
-        FindTask::WriteNotes { find, original } => tell(say, &FindNews::Notes(notes_of(&find, original.as_deref()))),
-        FindTask::SearchChange { original, changed, part, of, percent } => {
-            let mut search = SEARCH.take().map_or_else(|| ChangeSearch::new(&original, &changed, part, of), Ok)?;
-            search_until(&mut search, percent, say)?;
-            SEARCH.set(Some(search));
-        }
-    }
+/// Begins this worker's part of a search, or goes on with it.
+pub(super) fn search_change(
+    original: &Scenario,
+    changed: &Scenario,
+    (part, of): (u64, u64),
+    percent: u32,
+    say: &Function,
+) -> Result<(), JsError> {
+    let mut search = SEARCH.take().map_or_else(|| ChangeSearch::new(original, changed, part, of), Ok)?;
+    search_until(&mut search, percent, say)?;
+    SEARCH.set(Some(search));
     Ok(())
 }
 
@@ -55,17 +46,17 @@ fn search_until(search: &mut ChangeSearch, percent: u32, say: &Function) -> Resu
     loop {
         match search.turn()? {
             Some(Finding::Unsafe(small)) => {
-                tell(say, &FindNews::Unsafe(Box::new(small.scenario)));
+                tell(say, &News::Change(ChangeNews::Unsafe(Box::new(small.scenario))));
                 return Ok(());
             }
-            Some(Finding::Stalls(small)) => tell(say, &FindNews::Stalls(Box::new(small.scenario))),
+            Some(Finding::Stalls(small)) => tell(say, &News::Change(ChangeNews::Stalls(Box::new(small.scenario)))),
             None => {}
         }
         // Adding the coverage up takes too long for every turn.
         if pace.is_due() {
             let progress = search.progress();
             let is_done = progress.percent >= percent;
-            tell(say, &FindNews::Searched(progress));
+            tell(say, &News::Change(ChangeNews::Searched(progress)));
             if is_done {
                 return Ok(());
             }

@@ -1,6 +1,6 @@
-//! Plays a worker's share of a grade. `Task` and `SearchReport` are released and cannot grow, so this has types of its own.
+//! Plays a worker's share of a grade.
 
-use super::news::tell;
+use super::news::{News, tell};
 use js_sys::Function;
 use netsplit_run::Scenario;
 use netsplit_run::lab::{Costs, LabFile};
@@ -8,7 +8,7 @@ use netsplit_search::grade::{Answer, Assignment, Exercise, Failure, Played};
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::JsError;
 
-/// Play batches of an answer's grade until one fails; says [`Graded`] for each.
+/// One worker's share of an answer's grade.
 #[derive(Serialize, Deserialize)]
 pub struct GradeTask {
     assignment: Written,
@@ -65,7 +65,7 @@ pub(super) fn grade(GradeTask { assignment, answer, batches }: GradeTask, say: &
     };
     let candidate = assignment.candidate(&answer);
     for batch in batches {
-        let report = |result, costs| tell(say, &Graded { batch, result, costs });
+        let report = |result, costs| tell(say, &News::Graded(Graded { batch, result, costs }));
         let (failure, costs) = match candidate.as_ref().map(|candidate| (candidate, candidate.play(batch))) {
             Ok((_, Played { finding: None, costs, .. })) => {
                 report(BatchResult::Passed, costs);

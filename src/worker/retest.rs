@@ -1,6 +1,6 @@
 //! Retests a find with edited code, as `netsplit retest` does.
 
-use super::news::{Pace, tell};
+use super::news::{News, Pace, tell};
 use js_sys::Function;
 use netsplit_run::Scenario;
 use netsplit_run::program::{self, held};
@@ -10,7 +10,7 @@ use netsplit_sim::EventId;
 use netsplit_text::{Bilingual, Localise, told};
 use serde::{Deserialize, Serialize};
 
-/// Asks a worker whether a find still fails. It says [`RetestNews`].
+/// A find, and the code to try it with.
 #[derive(Serialize, Deserialize)]
 pub(crate) struct RetestTask {
     /// The failing run, with its own code.
@@ -80,7 +80,7 @@ impl RetestAnswer {
 
 pub(super) fn work(task: RetestTask, say: &Function) {
     let answer = answer(task, say).unwrap_or_else(|reason| RetestAnswer::of_error(&reason));
-    tell(say, &RetestNews::Answered(answer));
+    tell(say, &News::Retest(RetestNews::Answered(answer)));
 }
 
 fn answer(RetestTask { find, changed, work }: RetestTask, say: &Function) -> Result<RetestAnswer, Bilingual> {
@@ -99,7 +99,7 @@ fn answer(RetestTask { find, changed, work }: RetestTask, say: &Function) -> Res
         // The provisional answer does not wait for the next report.
         if stage != told && (stage == RetestStage::Hunting(0) || pace.is_due()) {
             told = stage;
-            tell(say, &RetestNews::Reached(stage));
+            tell(say, &News::Retest(RetestNews::Reached(stage)));
         }
         true
     };

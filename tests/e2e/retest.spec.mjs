@@ -52,7 +52,7 @@ function giveWork(page, work) {
   return page.evaluate((work) => {
     const post = Worker.prototype.postMessage;
     Worker.prototype.postMessage = function (message) {
-      post.call(this, message.task ? { ...message, task: message.task.replace(/"work":100}$/, `"work":${work}}`) } : message);
+      post.call(this, message.task ? { ...message, task: message.task.replace(/"work":100}}$/, `"work":${work}}}`) } : message);
     };
   }, work);
 }

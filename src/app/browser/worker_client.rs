@@ -1,12 +1,9 @@
 //! The page's handle to one web worker (`www/worker.js`), which runs one task at a time.
 
 use crate::app::browser;
-use crate::worker::{BugTask, ExplainTask, FindTask, GradeTask, Order, RetestTask, Task, WorkerError};
+use crate::worker::{News, Order, Task, WorkerError};
 use js_sys::{Object, Reflect, Uint8Array};
 use netsplit_program::{Digest, javascript, program_bytes};
-use netsplit_run::file;
-use netsplit_run::program::named;
-use netsplit_search::grade::Answer;
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::closure::Closure;
@@ -14,10 +11,9 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{MessageEvent, Url, Worker, WorkerOptions, WorkerType};
 
 /// A message from the worker.
-#[derive(Clone, PartialEq, Debug)]
 pub(crate) enum WorkerMessage {
-    /// A part of the answer, as JSON.
-    Part(String),
+    /// A part of the answer.
+    News(News),
     /// The task is done.
     Done,
     /// It cannot be done.
@@ -68,7 +64,7 @@ impl WorkerClient {
     }
 
     /// Gives it a task.
-    pub fn give(&mut self, task: &impl WorkerTask) {
+    pub fn give(&mut self, task: &Task) {
         self.tasks += 1;
         self.inbox.borrow_mut().clear();
         self.post("task", task, task.program());
@@ -100,7 +96,7 @@ impl WorkerClient {
         let inbox = self.inbox.take();
         let own = inbox.into_iter().filter(|(number, _)| Some(*number) == self.busy || *number == u32::MAX);
         let own: Vec<WorkerMessage> = own.map(|(_, inbox)| inbox).collect();
-        if own.iter().any(|inbox| !matches!(inbox, WorkerMessage::Part(_))) {
+        if own.iter().any(|inbox| !matches!(inbox, WorkerMessage::News(_))) {
             self.busy = None;
         }
         own
@@ -113,45 +109,6 @@ impl Drop for WorkerClient {
         self.worker.set_onmessage(None);
         self.worker.set_onerror(None);
         self.worker.terminate();
-    }
-}
-
-/// What a worker can be given.
-pub(crate) trait WorkerTask: serde::Serialize {
-    /// The program that its run executes, if it has one.
-    fn program(&self) -> Option<Digest> {
-        None
-    }
-}
-
-impl WorkerTask for BugTask {}
-
-impl WorkerTask for FindTask {}
-
-impl WorkerTask for GradeTask {
-    fn program(&self) -> Option<Digest> {
-        if let Answer::Program { digest, .. } = self.answer { Some(digest) } else { None }
-    }
-}
-
-impl WorkerTask for ExplainTask {
-    fn program(&self) -> Option<Digest> {
-        named(&self.link.scenario)?.digest
-    }
-}
-
-impl WorkerTask for RetestTask {
-    fn program(&self) -> Option<Digest> {
-        named(&self.changed)?.digest
-    }
-}
-
-impl WorkerTask for Task {
-    fn program(&self) -> Option<Digest> {
-        match self {
-            Task::Hunt { scenario, .. } | Task::Explore { scenario, .. } => named(&file::parse(scenario).ok()?)?.digest,
-            Task::Judge { .. } => None,
-        }
     }
 }
 
@@ -173,7 +130,10 @@ fn read(message: &JsValue) -> Option<(u32, WorkerMessage)> {
     let number = get("number")?.as_f64()? as u32;
     let text = |name: &str| get(name).and_then(|value| value.as_string());
     let message = if let Some(part) = text("part") {
-        WorkerMessage::Part(part)
+        match serde_json::from_str(&part) {
+            Ok(news) => WorkerMessage::News(news),
+            Err(error) => WorkerMessage::Failed(WorkerError::Exception(error.to_string())),
+        }
     } else if let Some(error) = text("refused") {
         WorkerMessage::Failed(serde_json::from_str(&error).unwrap_or(WorkerError::Exception(error)))
     } else if get("missing").is_some_and(|missing| missing.is_truthy()) {

@@ -1,8 +1,8 @@
 //! A pool of web workers that share one search.
 
-use super::worker_client::{WorkerClient, WorkerMessage, WorkerTask};
+use super::worker_client::{WorkerClient, WorkerMessage};
 use crate::app::browser;
-use crate::worker::{Exploration, FoundRun, Graded, SearchReport, WorkerError};
+use crate::worker::{Exploration, FoundRun, Graded, News, SearchReport, Task, WorkerError};
 use netsplit_search::hunt::Covered;
 
 /// More workers than this are never started.
@@ -31,11 +31,11 @@ pub(crate) struct WorkerPool {
 
 impl WorkerPool {
     /// Starts one worker per spare core, and no more than `most`. Each gets the task for its share: which one, of how many.
-    pub fn at_most<T: WorkerTask>(most: u64, task: impl Fn(u64, u64) -> T) -> WorkerPool {
+    pub fn at_most(most: u64, task: impl Fn(u64, u64) -> Task) -> WorkerPool {
         WorkerPool::of(browser::cores().saturating_sub(1).min(most).clamp(1, MOST), task)
     }
     /// The same with `of` workers.
-    pub fn of<T: WorkerTask>(of: u64, task: impl Fn(u64, u64) -> T) -> WorkerPool {
+    pub fn of(of: u64, task: impl Fn(u64, u64) -> Task) -> WorkerPool {
         let mut clients: Vec<WorkerClient> = (0..of).filter_map(|_| WorkerClient::spawn()).collect();
         for (part, client) in (0..).zip(&mut clients) {
             client.give(&task(part, of));
@@ -93,32 +93,29 @@ impl WorkerPool {
             for message in client.listen() {
                 let finds = finds.get_or_insert_with(Vec::new);
                 match message {
-                    WorkerMessage::Part(text) => match serde_json::from_str(&text) {
-                        Ok(SearchReport::Done { runs, events, reached, covered }) => {
+                    WorkerMessage::News(News::Search(report)) => match report {
+                        SearchReport::Done { runs, events, reached, covered } => {
                             (self.done[nth], self.covered[nth]) = ([runs, events, reached], covered);
                         }
-                        Ok(SearchReport::Caught(found)) => {
+                        SearchReport::Caught(found) => {
                             let events = found.events.into();
                             self.shrinking[nth] = Some((found, events));
                         }
-                        Ok(SearchReport::Shrunk(events)) => {
+                        SearchReport::Shrunk(events) => {
                             self.shrinking[nth].iter_mut().for_each(|(_, smallest)| *smallest = events);
                         }
-                        Ok(SearchReport::Explored(coverage)) => self.coverage = Some(coverage),
-                        Ok(SearchReport::Found(found)) => {
+                        SearchReport::Explored(coverage) => self.coverage = Some(coverage),
+                        SearchReport::Found(found) => {
                             self.shrinking[nth] = None;
                             finds.push(found);
                         }
-                        Err(error) => match serde_json::from_str::<Graded>(&text) {
-                            Ok(graded) => {
-                                self.batches[nth] = Some(graded.batch);
-                                self.graded.push(graded);
-                            }
-                            Err(_) => self.failed = Some(WorkerError::Exception(error.to_string())),
-                        },
                     },
+                    WorkerMessage::News(News::Graded(graded)) => {
+                        self.batches[nth] = Some(graded.batch);
+                        self.graded.push(graded);
+                    }
                     WorkerMessage::Failed(reason) => self.failed = Some(reason),
-                    WorkerMessage::Done => {}
+                    WorkerMessage::News(_) | WorkerMessage::Done => {}
                 }
             }
         }

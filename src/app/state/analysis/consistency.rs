@@ -3,7 +3,7 @@
 
 use crate::app::browser::worker_client::{WorkerClient, WorkerMessage};
 use crate::app::state::playing::run::CurrentRun;
-use crate::worker::Task;
+use crate::worker::{News, Task};
 use netsplit_analysis::flaws::binding_promise;
 use netsplit_draw::{Asked, Shown};
 use netsplit_histories::verdict::{Level, Verdict};
@@ -142,7 +142,8 @@ impl ConsistencyState {
         let mut news = false;
         for message in messages {
             match message {
-                WorkerMessage::Part(text) => self.judging.1.extend(serde_json::from_str::<Judged>(&text)),
+                WorkerMessage::News(News::Judged(judged)) => self.judging.1.push(judged),
+ WorkerMessage::News(_) => {}
                 WorkerMessage::Done => {
                     self.unanswered = false;
                     news = true;

@@ -10,7 +10,7 @@ use crate::app::browser::worker_pool::WorkerPool;
 use crate::app::state::editor::code::{EditorState, key_of};
 use crate::app::state::editor::drafts::{Drafts, Owner};
 use crate::app::state::editor::program::most_workers;
-use crate::worker::{GradeTask, WorkerError};
+use crate::worker::{GradeTask, Task, WorkerError};
 use netsplit_run::lab::{Cost, LabFile};
 use netsplit_run::{Scenario, lab};
 use netsplit_search::grade::{Answer, Assignment, Exercise, Failure};
@@ -232,7 +232,7 @@ impl ExerciseRunner {
         self.pool.stop();
         let nodes = self.lab().and_then(|lab| lab.levels.iter().map(|level| level.options.test.nodes).max());
         let share = |part: u64, of: u64| plan.iter().copied().skip(part as usize).step_by(of as usize).collect();
-        let task = |part, of| GradeTask::new(assignment, answer.clone(), share(part, of));
+        let task = |part, of| Task::Grade(Box::new(GradeTask::new(assignment, answer.clone(), share(part, of))));
         self.pool = WorkerPool::at_most(most_workers(nodes).min(plan.len() as u64), task);
     }
     /// The error that ended the check.

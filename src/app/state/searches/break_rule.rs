@@ -4,7 +4,7 @@
 
 use crate::app::browser::worker_client::{WorkerClient, WorkerMessage};
 use crate::app::state::playing::run::CurrentRun;
-use crate::worker::{BugTask, FindNews, WorkerError};
+use crate::worker::{News, Task, WorkerError};
 use netsplit_protocols::Bug;
 use netsplit_run::Scenario;
 use netsplit_run::link::decode;
@@ -69,7 +69,7 @@ impl RuleTrial {
     pub fn search(protocol: &str, rule: &'static Bug) -> RuleTrial {
         let mut worker = WorkerClient::spawn();
         if let Some(worker) = &mut worker {
-            worker.give(&BugTask { protocol: protocol.to_owned(), bug: rule.name.to_owned() });
+            worker.give(&Task::HuntBug { protocol: protocol.to_owned(), bug: rule.name.to_owned() });
         }
         RuleTrial { error: worker.is_none().then_some(WorkerError::NotStarted), worker, ..RuleTrial::new(rule) }
     }
@@ -101,23 +101,21 @@ impl RuleTrial {
         }
         self.listened_at = now;
         let messages = self.worker.as_mut().map(WorkerClient::listen).unwrap_or_default();
-        for message in &messages {
+        let has_news = !messages.is_empty();
+        for message in messages {
             match message {
-                WorkerMessage::Part(text) => self.error = self.read(text).err().map(WorkerError::Exception),
-                WorkerMessage::Failed(reason) => self.error = Some(reason.clone()),
-                WorkerMessage::Done => {}
+                WorkerMessage::News(News::Bug(report)) => self.error = self.read(report).err().map(WorkerError::Exception),
+ WorkerMessage::News(News::Notes(notes)) => self.notes = notes,
+                WorkerMessage::Failed(reason) => self.error = Some(reason),
+                WorkerMessage::News(_) | WorkerMessage::Done => {}
             }
         }
         self.worker.take_if(|worker| !worker.is_busy());
-        !messages.is_empty()
+        has_news
     }
 
-    fn read(&mut self, report: &str) -> Result<(), String> {
-        if let Ok(FindNews::Notes(notes)) = serde_json::from_str(report) {
-            self.notes = notes;
-            return Ok(());
-        }
-        match serde_json::from_str(report).map_err(|error| error.to_string())? {
+    fn read(&mut self, report: BugReport) -> Result<(), String> {
+        match report {
             BugReport::Tried(events) => (self.runs, self.events) = (self.runs + 1, self.events + events),
             BugReport::Shrinking(events) => self.shrunk_to = Some(events),
             BugReport::Found { link, faults } => {

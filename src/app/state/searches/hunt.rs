@@ -116,7 +116,7 @@ impl HuntState {
         let nodes = netsplit_run::program::test_of(run.session().scenario()).map(|test| test.nodes);
         self.pool = WorkerPool::at_most(program::most_workers(nodes), |part, of| {
             let (scenario, condition) = (scenario.clone(), condition.clone());
-            Task::Hunt { scenario, condition, part, of, only: only.clone(), branches: true, runs: None }
+            Task::Hunt { scenario, condition, part, of, only: only.clone() }
         });
     }
     /// Begins an exploration.

@@ -5,7 +5,7 @@
 
 use crate::app::browser::worker_client::{WorkerClient, WorkerMessage};
 use crate::app::state::editor::code::EditorState;
-use crate::worker::{RetestAnswer, RetestNews, RetestStage, RetestTask, RetestVerdict, WorkerError};
+use crate::worker::{News, RetestAnswer, RetestNews, RetestStage, RetestTask, RetestVerdict, Task, WorkerError};
 use netsplit_run::{Scenario, Tree};
 use netsplit_search::retest::USUAL_WORK;
 use netsplit_sim::Planned;
@@ -81,21 +81,21 @@ impl RetestState {
             return true;
         };
         let messages = worker.listen();
-        for message in &messages {
+        let has_news = !messages.is_empty();
+        for message in messages {
             match message {
-                WorkerMessage::Part(text) => match serde_json::from_str(text) {
-                    Ok(RetestNews::Reached(stage)) => self.stage = stage,
-                    Ok(RetestNews::Answered(answer)) => {
+                WorkerMessage::News(News::Retest(news)) => match news {
+                    RetestNews::Reached(stage) => self.stage = stage,
+                    RetestNews::Answered(answer) => {
                         self.answer = Some(answer);
                         self.is_answer_new = true;
                     }
-                    Err(error) => self.fail(&WorkerError::Exception(error.to_string())),
                 },
-                WorkerMessage::Failed(error) => self.fail(error),
-                WorkerMessage::Done => {}
+                WorkerMessage::Failed(error) => self.fail(&error),
+                WorkerMessage::News(_) | WorkerMessage::Done => {}
             }
         }
-        !messages.is_empty()
+        has_news
     }
 
     fn start(&mut self, editor: &EditorState) -> Result<(), Bilingual> {
@@ -105,7 +105,7 @@ impl RetestState {
         let changed = editor.with_text(&find)?;
         let worker =
             self.worker.take().or_else(WorkerClient::spawn).ok_or_else(|| WorkerError::NotStarted.localise())?;
-        self.worker.insert(worker).give(&RetestTask { find, changed, work });
+        self.worker.insert(worker).give(&Task::Retest(Box::new(RetestTask { find, changed, work })));
         Ok(())
     }
 

@@ -4,7 +4,7 @@
 
 use crate::app::browser;
 use crate::app::browser::worker_client::{WorkerClient, WorkerMessage};
-use crate::worker::{FindNews, FindTask, WorkerError};
+use crate::worker::{ChangeNews, News, Task, WorkerError};
 use netsplit_run::Scenario;
 use netsplit_run::edits::edits;
 use netsplit_search::hunt::change::ChangeProgress;
@@ -74,7 +74,7 @@ impl FindSearch {
         let (Some(Change { original, changed }), of) = (&self.change, self.workers.len() as u64) else { return };
         for (part, (worker, _)) in (0..).zip(&mut self.workers) {
             let (original, changed) = (Box::new(original.clone()), Box::new(changed.clone()));
-            worker.give(&FindTask::SearchChange { original, changed, part, of, percent });
+            worker.give(&Task::SearchChange { original, changed, part, of, percent });
         }
     }
 
@@ -86,7 +86,7 @@ impl FindSearch {
             find.name.clone_from(&original.name);
         }
         if let Some((worker, _)) = self.workers.first_mut() {
-            worker.give(&FindTask::WriteNotes { find: Box::new(find.clone()), original });
+            worker.give(&Task::WriteNotes { find: Box::new(find.clone()), original });
         }
         self.find = Some(find);
     }
@@ -116,15 +116,14 @@ impl FindSearch {
             for message in worker.listen() {
                 has_news = true;
                 match message {
-                    WorkerMessage::Part(text) => match serde_json::from_str(&text) {
-                        Ok(FindNews::Searched(now)) => *progress = now,
-                        Ok(FindNews::Unsafe(run)) => unsafe_run = Some((nth, *run)),
-                        Ok(FindNews::Stalls(run)) => self.stall = self.stall.take().or(Some(*run)),
-                        Ok(FindNews::Notes(notes)) => self.notes = notes,
-                        Err(error) => self.error = Some(WorkerError::Exception(error.to_string())),
+                    WorkerMessage::News(News::Change(news)) => match news {
+                        ChangeNews::Searched(now) => *progress = now,
+                        ChangeNews::Unsafe(run) => unsafe_run = Some((nth, *run)),
+                        ChangeNews::Stalls(run) => self.stall = self.stall.take().or(Some(*run)),
                     },
+WorkerMessage::News(News::Notes(notes)) => self.notes = notes,
                     WorkerMessage::Failed(error) => self.error = Some(error),
-                    WorkerMessage::Done => {}
+                    WorkerMessage::News(_) | WorkerMessage::Done => {}
                 }
             }
         }

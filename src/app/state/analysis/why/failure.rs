@@ -4,7 +4,7 @@ use super::{Subject, Why, WhyState, version};
 use crate::app::browser::worker_client::{WorkerClient, WorkerMessage};
 use crate::app::state::playing::run::CurrentRun;
 use crate::locale::Language;
-use crate::worker::{ExplainNews, ExplainTask, explain_link};
+use crate::worker::{ExplainNews, ExplainTask, News, Task, explain_link};
 use netsplit_analysis::why::{
     Conflict, DEADLOCK, Failure, Story, contradiction_of, wrong_facts,
 };
@@ -51,13 +51,13 @@ impl WhyState {
             }
         }
         why.at = link.cursor;
-        let task = ExplainTask { link, name: name.to_owned(), original: run.without_change() };
+        let task = Box::new(ExplainTask { link, name: name.to_owned(), original: run.without_change() });
         // A worker that still explains something else would delay this.
         self.worker = self.worker.take().filter(|worker| !worker.is_busy()).or_else(WorkerClient::spawn);
         if let Some(worker) = &mut self.worker {
-            worker.give(&task);
+            worker.give(&Task::Explain(task.clone()));
         }
-        why.explaining = Some(Box::new(task));
+        why.explaining = Some(task);
         self.why = Some(why);
         self.of = version(run);
         self.put_away.retain(|known| *known != name);
@@ -73,14 +73,13 @@ impl WhyState {
         let has_news = !messages.is_empty();
         for message in messages {
             match message {
-                WorkerMessage::Part(text) => match serde_json::from_str(&text) {
-                    Ok(ExplainNews::Contradiction { en, zh }) => why.contradiction = Some(Bilingual { en, zh }),
-                    Ok(ExplainNews::Percent(percent)) => why.percent = percent,
-                    Ok(ExplainNews::Explained(story)) => why.story = Some(*story),
-                    Err(_) => {}
+                WorkerMessage::News(News::Explain(news)) => match news {
+                    ExplainNews::Contradiction { en, zh } => why.contradiction = Some(Bilingual { en, zh }),
+                    ExplainNews::Percent(percent) => why.percent = percent,
+                    ExplainNews::Explained(story) => why.story = Some(*story),
                 },
                 WorkerMessage::Failed(_) => self.worker = None,
-                WorkerMessage::Done => {}
+                WorkerMessage::News(_) | WorkerMessage::Done => {}
             }
         }
         let Some(task) = why.explaining.take_if(|_| !self.worker.as_ref().is_some_and(WorkerClient::is_busy)) else {

@@ -3,7 +3,7 @@
 use crate::app::browser::worker_client::{WorkerClient, WorkerMessage};
 use crate::app::state::editor::run_code::RunCode;
 use crate::locale::ErrorMessage;
-use crate::worker::{ExecutionNews, Goal, Order, TestOutcome, WorkerError};
+use crate::worker::{ExecutionNews, Goal, News, Order, TestOutcome, WorkerError};
 use netsplit_program::Digest;
 use netsplit_program::javascript::is_bundle;
 use netsplit_run::{Cursor, Session, program};
@@ -101,18 +101,16 @@ impl Executor {
     /// Hands the worker's outputs to the page's runs; true if it has said anything.
     pub fn listen(&mut self) -> bool {
         let messages = self.client.as_mut().map(WorkerClient::listen).unwrap_or_default();
-        for message in &messages {
+        let has_news = !messages.is_empty();
+        for message in messages {
             match message {
-                WorkerMessage::Part(text) => match serde_json::from_str(text) {
-                    Ok(news) => self.hear(news),
-                    Err(error) => self.break_down(&error.to_string()),
-                },
-                WorkerMessage::Failed(WorkerError::Exception(reason)) => self.break_down(reason),
-                WorkerMessage::Failed(error) => self.fail(error.clone().into()),
-                WorkerMessage::Done => {}
+                WorkerMessage::News(News::Execution(news)) => self.hear(news),
+                WorkerMessage::Failed(WorkerError::Exception(reason)) => self.break_down(&reason),
+                WorkerMessage::Failed(error) => self.fail(error.into()),
+                WorkerMessage::News(_) | WorkerMessage::Done => {}
             }
         }
-        !messages.is_empty()
+        has_news
     }
 
     fn hear(&mut self, news: ExecutionNews) {
