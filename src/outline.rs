@@ -6,7 +6,6 @@ use netsplit_draw::{Language, Palette};
 use netsplit_protocols::About;
 use netsplit_protocols::subjects::subjects;
 use netsplit_run::file::parse_reading;
-use netsplit_run::lesson::Aids;
 use netsplit_run::{Scenario, Session, gallery};
 use netsplit_script::token::Kind;
 use netsplit_sim::Span;
@@ -145,9 +144,9 @@ fn protocol(about: &'static About) -> Value {
 /// The file has a mistake, or a step cannot be taken.
 #[wasm_bindgen]
 pub fn lesson_outline(text: &str) -> Result<String, JsError> {
-    let (read, aids) = lesson::read_with_aids(text)?;
+    let read = lesson::read(text)?;
     let mut session = lesson::begin(&read)?;
-    let steps = read.steps.iter().zip(&aids).map(|(step, aids)| take(step, aids, &mut session));
+    let steps = read.steps.iter().map(|step| take(step, &mut session));
     let steps = steps.collect::<Result<Value, JsError>>()?;
     let (title, about) = (pair(&read.title), pair(&read.about));
     Ok(json!({ "title": title, "about": about, "minutes": read.minutes, "steps": steps }).to_string())
@@ -282,17 +281,17 @@ fn for_js(error: Box<dyn std::error::Error>) -> JsError {
 }
 
 /// Takes a step of a lesson, and returns its texts with the names that the nodes have in its figure.
-fn take(step: &Step, aids: &Aids, run: &mut Box<dyn Session>) -> Result<Value, JsError> {
+fn take(step: &Step, run: &mut Box<dyn Session>) -> Result<Value, JsError> {
     let session = &**run;
-    let direction = Direction::of(aids, session);
+    let direction = Direction::of(step, session);
     let text = pair(&direction.say(&step.text, session));
     let answers: Vec<Bilingual> = step.answers.iter().map(|answer| direction.say(&answer.text, session)).collect();
     let end = session.cursor().time + LONGEST_STEP;
-    lesson::play_with_aids(step, aids, run, end)?;
+    lesson::take(step, run, end)?;
     let session = &**run;
     let answers =
-        answers.iter().zip(lesson::right(step, session)).zip(&aids.explanations).map(|((text, right), why)| {
-            let why = why.as_ref().filter(|_| !right).map(|why| pair(&direction.say(why, session)));
+        answers.iter().zip(lesson::right(step, session)).zip(&step.answers).map(|((text, right), answer)| {
+            let why = answer.explanation.as_ref().filter(|_| !right).map(|why| pair(&direction.say(why, session)));
             json!({ "text": pair(text), "right": right, "why": why })
         });
     Ok(json!({ "text": text, "answers": answers.collect::<Value>() }))

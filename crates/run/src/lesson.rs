@@ -25,17 +25,31 @@ pub struct Lesson<C> {
     pub scenario: Scenario,
     /// Its steps; there is at least one.
     pub steps: Vec<Step<C>>,
+    /// The puzzle, if the lesson is one. That is its last step: a question has its prediction before it.
+    pub puzzle: Option<Puzzle>,
 }
 
 /// A step of a lesson. It begins with the run standing still, and ends when its condition comes true.
+///
+/// What it asks for can be combined: a reader may act, then predict what comes of it, and then watch that.
 #[derive(Clone, Debug)]
 pub struct Step<C> {
     /// What it says. `{leader}` stands for the node that has this role.
     pub text: Bilingual,
+    /// The line above the picture, in place of the narration.
+    pub caption: Option<Bilingual>,
+    /// What the picture shows: the lesson's `[show]`, with the step's own keys in place of those.
+    pub show: Show,
     /// The nodes to look at.
     pub look: Vec<Target>,
+    /// The nodes that are marked as wrong, each with a word that says how.
+    pub wrong: Vec<(Target, Bilingual)>,
     /// Whether the space-time diagram is worth a look too.
     pub diagram: bool,
+    /// Whether the table of replicas is shown.
+    pub table: bool,
+    /// The two quorums that the reader picks, if the step asks for that.
+    pub pick: Option<Pick>,
     /// What there is to do.
     pub deeds: Vec<Intervention<Tree>>,
     /// What there is to choose from, if something is to be predicted.
@@ -44,6 +58,8 @@ pub struct Step<C> {
     pub until: Option<C>,
     /// ...or how much later, for something to be seen on its way. With neither, it is done when it has been read.
     pub lasts: Option<Span>,
+    /// The run that the next step goes on with, if that is another one.
+    pub rerun: Option<Rerun>,
 }
 
 impl<C> Step<C> {
@@ -54,10 +70,11 @@ impl<C> Step<C> {
 
     /// The same step with its conditions read.
     pub(crate) fn read<D, E>(self, read: &mut impl FnMut(C) -> Result<D, E>) -> Result<Step<D>, E> {
-        let Step { text, look, diagram, deeds, answers, until, lasts } = self;
-        let answers = answers.into_iter().map(|it| Ok(Answer { text: it.text, right: read(it.right)? }));
-        let answers = answers.collect::<Result<_, E>>()?;
-        Ok(Step { text, look, diagram, deeds, answers, until: until.map(read).transpose()?, lasts })
+        let answer = |it: Answer<C>| Ok(Answer { text: it.text, right: read(it.right)?, explanation: it.explanation });
+        let answers = self.answers.into_iter().map(answer).collect::<Result<_, E>>()?;
+        let until = self.until.map(read).transpose()?;
+        let Step { text, caption, show, look, wrong, diagram, table, pick, deeds, lasts, rerun, .. } = self;
+        Ok(Step { text, caption, show, look, wrong, diagram, table, pick, deeds, answers, until, lasts, rerun })
     }
 }
 
@@ -68,27 +85,8 @@ pub struct Answer<C> {
     pub text: Bilingual,
     /// It is right if this holds at the end of the step.
     pub right: C,
-}
-
-/// What a file says of a step beyond the fields of [`Step`].
-#[derive(Clone, Default, Debug)]
-pub struct Aids {
-    /// For each answer, why it is wrong, if the file says so.
-    pub explanations: Vec<Option<Bilingual>>,
-    /// Whether the table of replicas is shown.
-    pub table: bool,
-    /// The two quorums that the reader picks, if the step asks for that.
-    pub pick: Option<Pick>,
-    /// What the picture shows: the lesson's `[show]`, with the step's own keys in place of those.
-    pub show: Show,
-    /// The line above the picture, in place of the narration.
-    pub caption: Option<Bilingual>,
-    /// The nodes that are marked as wrong, each with a word that says how.
-    pub wrong: Vec<(Target, Bilingual)>,
-    /// The run that the next step goes on with, if that is another one.
-    pub rerun: Option<Rerun>,
-    /// The puzzle, if the step is one.
-    pub(crate) puzzle: Option<Puzzle>,
+    /// Why it is wrong, if the file says so.
+    pub explanation: Option<Bilingual>,
 }
 
 /// What the picture of a step shows. The default is the cards, with nothing left out.
@@ -158,14 +156,7 @@ impl<C> Lesson<C> {
     /// Whatever is wrong with the first condition that cannot be read.
     pub fn read<D, E>(self, mut read: impl FnMut(C) -> Result<D, E>) -> Result<Lesson<D>, E> {
         let steps = self.steps.into_iter().map(|step| step.read(&mut read)).collect::<Result<_, E>>()?;
-        let Lesson { title, about, minutes, after, scenario, .. } = self;
-        Ok(Lesson { title, about, minutes, after, scenario, steps })
-    }
-}
-
-impl Puzzle {
-    /// The puzzle of a lesson with these steps, if it is one. It is the last step: a question has its prediction before it.
-    pub fn of(aids: &[Aids]) -> Option<&Puzzle> {
-        aids.last()?.puzzle.as_ref()
+        let Lesson { title, about, minutes, after, scenario, puzzle, .. } = self;
+        Ok(Lesson { title, about, minutes, after, scenario, steps, puzzle })
     }
 }

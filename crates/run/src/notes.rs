@@ -1,7 +1,7 @@
 //! The notes of a run as data (`docs/notes.md`). A note is a lesson's step without a question.
 
 use super::edits::Edit;
-use crate::lesson::{Aids, Bilingual, Step};
+use crate::lesson::{Bilingual, Step};
 use crate::model::Scenario;
 use netsplit_sim::EventId;
 
@@ -51,10 +51,8 @@ pub struct SearchResult {
 /// One sentence at an event of a run.
 #[derive(Clone, Debug)]
 pub struct Note<C> {
-    /// The text, and whom to look at. Its `until` and `lasts` lead from the note before to this one.
+    /// Its text, its marks and what the picture shows. Its `until` and `lasts` lead from the note before to this one.
     pub step: Step<C>,
-    /// The caption, the nodes that are wrong, and what the picture shows.
-    pub aids: Aids,
     /// The event that it stands at, if it names that by its number.
     pub event: Option<EventId>,
     /// The hash that the run has there. In a run with another one, the note is not shown.
@@ -78,8 +76,8 @@ impl<C> Notes<C> {
     /// # Errors
     /// Whatever is wrong with the first condition that cannot be read.
     pub fn read<D, E>(self, mut read: impl FnMut(C) -> Result<D, E>) -> Result<Notes<D>, E> {
-        let mut note = |Note { step, aids, event, hash, changes }| {
-            Ok(Note { step: Step::read(step, &mut read)?, aids, event, hash, changes })
+        let mut note = |Note { step, event, hash, changes }| {
+            Ok(Note { step: Step::read(step, &mut read)?, event, hash, changes })
         };
         let notes = self.notes.into_iter().map(&mut note).collect::<Result<_, E>>()?;
         let with_rule = match self.with_rule {

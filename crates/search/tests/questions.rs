@@ -7,8 +7,8 @@ use netsplit_teaching::{PUZZLES, lesson};
 fn questions() -> Vec<(&'static str, Question)> {
     let mut all = Vec::new();
     for name in PUZZLES {
-        let (_, aids) = lesson::read_with_aids(lesson::text(name).unwrap()).unwrap();
-        all.extend(Puzzle::of(&aids).and_then(Puzzle::question).map(|question| (*name, question.clone())));
+        let lesson = lesson::read(lesson::text(name).unwrap()).unwrap();
+        all.extend(lesson.puzzle.as_ref().and_then(Puzzle::question).map(|question| (*name, question.clone())));
     }
     all
 }

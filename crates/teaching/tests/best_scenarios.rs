@@ -50,8 +50,8 @@ fn exactly_these_have_notes_and_their_runs_show_every_one() {
         assert!(scenario.name == *name && best_scenarios::has_notes(scenario), "{name}");
         assert!((2..=6).contains(&notes.len()), "{name}");
         let holds = assert_shown(name, scenario, notes);
-        assert!(holds || notes.iter().any(|note| !note.aids.wrong.is_empty()), "{name} does not mark its failure");
-        let is_anomaly = holds && notes.iter().any(|note| !note.aids.wrong.is_empty()) && holds_to_end(scenario);
+        assert!(holds || notes.iter().any(|note| !note.step.wrong.is_empty()), "{name} does not mark its failure");
+        let is_anomaly = holds && notes.iter().any(|note| !note.step.wrong.is_empty()) && holds_to_end(scenario);
         assert_eq!(allowed.is_some(), is_anomaly, "{name}: `allowed` belongs to marked runs that break no promise");
         assert!(scenario.bugs.is_empty() || with_rule.is_some(), "{name} does not show its rule");
         if let Some(fixed) = with_rule {

@@ -2,7 +2,6 @@
 
 use netsplit_analysis::picture;
 use netsplit_protocols::picture::Body;
-use netsplit_run::lesson::Aids;
 use netsplit_run::{Progress, Session, Tree};
 use netsplit_sim::card::{self, Value};
 use netsplit_sim::{Intervention, Link, Manner, NodeId, Ratio, Span, Target, Time};
@@ -12,21 +11,21 @@ use std::rc::Rc;
 /// Nobody waits longer than this for a step to end.
 const LONGEST: Span = Span::secs(60);
 
-fn lessons() -> impl Iterator<Item = (&'static str, Lesson, Vec<Aids>)> {
+fn lessons() -> impl Iterator<Item = (&'static str, Lesson)> {
     NAMES.iter().map(|name| {
         let text = lesson::text(name).expect("a lesson that is named is there");
-        let (lesson, aids) = lesson::read_with_aids(text).unwrap_or_else(|error| panic!("{name}: {error}"));
-        (*name, lesson, aids)
+        let lesson = lesson::read(text).unwrap_or_else(|error| panic!("{name}: {error}"));
+        (*name, lesson)
     })
 }
 
 #[test]
 fn every_step_ends_and_every_question_has_one_right_answer() {
-    for (name, lesson, aids) in lessons() {
+    for (name, lesson) in lessons() {
         let mut session = lesson::begin(&lesson).expect("it can be played");
-        for (number, (step, aids)) in (1..).zip(lesson.steps.iter().zip(&aids)) {
+        for (number, step) in (1..).zip(&lesson.steps) {
             let over =
-                lesson::play_with_aids(step, aids, &mut session, Time::ZERO + LONGEST).expect("its deed is possible");
+                lesson::take(step, &mut session, Time::ZERO + LONGEST).expect("its deed is possible");
             assert!(over.is_some() || step.is_read(), "{name}: step {number} never ends");
             let right = lesson::right(step, &*session).into_iter().filter(|right| *right).count();
             assert_eq!(right, usize::from(!step.answers.is_empty()), "{name}: right answers of step {number}");
@@ -36,26 +35,26 @@ fn every_step_ends_and_every_question_has_one_right_answer() {
 
 #[test]
 fn every_text_is_there_in_both_languages_and_names_only_roles_that_somebody_has() {
-    for (name, lesson, aids) in lessons() {
+    for (name, lesson) in lessons() {
         let mut session = lesson::begin(&lesson).expect("it can be played");
         let texts = [&lesson.title, &lesson.about].into_iter().chain(lesson.steps.iter().map(|step| &step.text));
-        let texts = texts.chain(aids.iter().flat_map(|aids| {
-            let words = aids.wrong.iter().map(|(_, word)| word);
-            aids.caption.iter().chain(aids.rerun.iter().map(|rerun| &rerun.label)).chain(words)
+        let texts = texts.chain(lesson.steps.iter().flat_map(|step| {
+            let words = step.wrong.iter().map(|(_, word)| word);
+            step.caption.iter().chain(step.rerun.iter().map(|rerun| &rerun.label)).chain(words)
         }));
         for text in texts.chain(lesson.steps.iter().flat_map(|step| &step.answers).map(|answer| &answer.text)) {
             let translated = text.zh.chars().any(|letter| ('一'..='龥').contains(&letter));
             let has_words = text.en.contains(' ') && text.en.contains(char::is_alphabetic);
             assert!(translated || !has_words, "{name}: nobody has translated {:?}", text.en);
         }
-        for (step, aids) in lesson.steps.iter().zip(&aids) {
-            for text in aids.caption.iter().chain([&step.text]).flat_map(|text| [&text.en, &text.zh]) {
+        for step in &lesson.steps {
+            for text in step.caption.iter().chain([&step.text]).flat_map(|text| [&text.en, &text.zh]) {
                 for role in text.split('{').skip(1).filter_map(|rest| rest.split('}').next()) {
                     let role = Target::Role(role.to_owned());
                     assert!(!lesson::nodes(&role, &*session).is_empty(), "{name}: nobody is {role:?} in {text:?}");
                 }
             }
-            lesson::play_with_aids(step, aids, &mut session, Time::ZERO + LONGEST).expect("its deed is possible");
+            lesson::take(step, &mut session, Time::ZERO + LONGEST).expect("its deed is possible");
         }
     }
 }
@@ -63,14 +62,14 @@ fn every_text_is_there_in_both_languages_and_names_only_roles_that_somebody_has(
 #[test]
 fn every_wrong_answer_has_its_own_explanation_in_both_languages() {
     for name in NAMES {
-        let (lesson, aids) = lesson::read_with_aids(lesson::text(name).expect("it is there")).expect("a lesson");
+        let lesson = lesson::read(lesson::text(name).expect("it is there")).expect("a lesson");
         let mut session = lesson::begin(&lesson).expect("it can be played");
-        for (number, (step, aids)) in (1..).zip(lesson.steps.iter().zip(&aids)) {
-            lesson::play_with_aids(step, aids, &mut session, Time::ZERO + LONGEST).expect("its deed is possible");
+        for (number, step) in (1..).zip(&lesson.steps) {
+            lesson::take(step, &mut session, Time::ZERO + LONGEST).expect("its deed is possible");
             let mut seen = Vec::new();
-            for (_, why) in lesson::right(step, &*session).iter().zip(&aids.explanations).filter(|(right, _)| !**right)
+            for (_, answer) in lesson::right(step, &*session).iter().zip(&step.answers).filter(|(right, _)| !**right)
             {
-                let why = why.as_ref().unwrap_or_else(|| panic!("{name}, step {number}: an explanation is missing"));
+                let why = answer.explanation.as_ref().unwrap_or_else(|| panic!("{name}, step {number}: an explanation is missing"));
                 assert!(why.en != why.zh && !seen.contains(&why), "{name}, step {number}: {}", why.en);
                 seen.push(why);
             }
@@ -107,14 +106,14 @@ fn values(text: &str) -> Vec<Value> {
 #[test]
 fn every_value_that_a_step_names_is_in_its_picture() {
     let mut missing = Vec::new();
-    for (name, lesson, aids) in lessons() {
+    for (name, lesson) in lessons() {
         let mut session = lesson::begin(&lesson).expect("it can be played");
-        for (number, (step, aids)) in (1..).zip(lesson.steps[..lesson.steps.len() - 1].iter().zip(&aids)) {
-            let direction = Direction::of(aids, &*session);
+        for (number, step) in (1..).zip(&lesson.steps[..lesson.steps.len() - 1]) {
+            let direction = Direction::of(step, &*session);
             let mut words = shown(&*session, &direction);
-            lesson::play_with_aids(step, aids, &mut session, Time::ZERO + LONGEST).expect("its deed is possible");
+            lesson::take(step, &mut session, Time::ZERO + LONGEST).expect("its deed is possible");
             words.extend(shown(&*session, &direction));
-            let texts = aids.caption.iter().chain([&step.text]);
+            let texts = step.caption.iter().chain([&step.text]);
             for value in texts.flat_map(|text| [&text.en, &text.zh]).flat_map(|text| values(text)) {
                 let is_shown = words.iter().any(|word| word.trim_end_matches('?') == value.to_string());
                 missing.extend((!is_shown).then(|| format!("{name}, step {number}: {value} is not among {words:?}")));
@@ -137,8 +136,8 @@ fn values_stand_in_double_brackets_outside_code() {
 fn picking(size: usize) -> (Picking, Box<dyn Session>) {
     let head = "title = 'T'\nabout = 'A'\nminutes = 1\nscenario = 'pbft/calm'\n[[step]]\ntext = 'Pick.'\n";
     let text = format!("{head}pick = {{ among = 'replica', size = {size} }}");
-    let (lesson, aids) = lesson::read_with_aids(&text).expect("a lesson");
-    (Picking::new(aids[0].pick.clone().expect("it asks")), lesson::begin(&lesson).expect("it plays"))
+    let lesson = lesson::read(&text).expect("a lesson");
+    (Picking::new(lesson.steps[0].pick.clone().expect("it asks")), lesson::begin(&lesson).expect("it plays"))
 }
 
 #[test]
@@ -178,9 +177,9 @@ fn take(attempt: &Attempt, session: &mut dyn Session) -> bool {
 
 #[test]
 fn whoever_follows_a_lesson_is_never_warned() {
-    for (name, lesson, aids) in lessons() {
+    for (name, lesson) in lessons() {
         let lesson = Rc::new(lesson);
-        let begin = |place| Attempt::begin_with_aids(lesson.clone(), &aids, place).expect("it can be played");
+        let begin = |place| Attempt::begin(lesson.clone(), place).expect("it can be played");
         let (mut attempt, mut session) = begin(0);
         while !attempt.is_finished() {
             let at = format!("{name}, step {}", attempt.place() + 1);
@@ -188,7 +187,7 @@ fn whoever_follows_a_lesson_is_never_warned() {
             assert!(take(&attempt, &mut *session), "{at}");
             assert_eq!(attempt.has_acted(&*session), !attempt.step().deeds.is_empty(), "{at}");
             assert_eq!((attempt.detour(&*session), attempt.is_overdue(&*session)), (None, false), "{at}");
-            match aids[attempt.place()].rerun {
+            match attempt.step().rerun {
                 Some(_) => (attempt, session) = begin(attempt.place() + 1),
                 None => attempt.go_on(&*session),
             }
@@ -213,16 +212,16 @@ fn wrong_actions(step: &Step, session: &dyn Session) -> Vec<Intervention<Tree>> 
 #[test]
 fn after_a_wrong_action_the_warning_stays_and_a_step_that_hangs_has_a_way_back() {
     let mut hung = 0;
-    for (name, lesson, aids) in lessons() {
+    for (name, lesson) in lessons() {
         let lesson = Rc::new(lesson);
-        let begin = |place| Attempt::begin_with_aids(lesson.clone(), &aids, place).expect("it can be played");
+        let begin = |place| Attempt::begin(lesson.clone(), place).expect("it can be played");
         for place in 0..lesson.steps.len() - 1 {
             for wrong in wrong_actions(&lesson.steps[place], &*begin(place).1) {
                 let (mut attempt, mut session) = begin(place);
                 let at = format!("{name}, {wrong:?} in step {}", place + 1);
                 let event = session.intervene(wrong).unwrap_or_else(|refusal| panic!("{at}: {refusal}"));
                 // A rerun forgets what the reader did.
-                let goes_on = |attempt: &Attempt| !attempt.is_finished() && aids[attempt.place()].rerun.is_none();
+                let goes_on = |attempt: &Attempt| !attempt.is_finished() && attempt.step().rerun.is_none();
                 while goes_on(&attempt) && take(&attempt, &mut *session) {
                     assert!(attempt.detour(&*session) >= Some(event), "{at}: no warning in {}", attempt.place() + 1);
                     attempt.go_on(&*session);

@@ -13,9 +13,10 @@ fn file(name: &str) -> &'static str {
 }
 
 fn begin(text: &str) -> (Puzzle, Box<dyn Session>) {
-    let (lesson, aids) = lesson::read_with_aids(text).unwrap_or_else(|error| panic!("{error}"));
-    let (_, session) = Attempt::begin_with_aids(lesson.into(), &aids, aids.len() - 1).expect("a run");
-    (Puzzle::of(&aids).expect("a puzzle").clone(), session)
+    let lesson = lesson::read(text).unwrap_or_else(|error| panic!("{error}"));
+    let puzzle = lesson.puzzle.clone().expect("a puzzle");
+    let (_, session) = Attempt::begin(lesson.into(), usize::MAX).expect("a run");
+    (puzzle, session)
 }
 
 /// The puzzles that a player can solve.
@@ -168,9 +169,9 @@ fn a_mistake_in_a_file_is_explained() {
 fn a_question_shows_the_original_until_its_one_right_answer_is_predicted() {
     let mut effects = Vec::new();
     for name in PUZZLES {
-        let (lesson, aids) = lesson::read_with_aids(file(name)).expect("a puzzle");
-        let Some(question) = Puzzle::of(&aids).and_then(Puzzle::question) else { continue };
-        let (attempt, session) = Attempt::begin_with_aids(lesson.into(), &aids, 0).expect("a run");
+        let lesson = lesson::read(file(name)).expect("a puzzle");
+        let Some(question) = lesson.puzzle.as_ref().and_then(Puzzle::question) else { continue };
+        let (attempt, session) = Attempt::begin(lesson.clone().into(), 0).expect("a run");
         assert_eq!(session.scenario().script(), question.original.script(), "{name}");
         assert_eq!(session.violations(), [], "{name}");
         assert_eq!(lesson::right(attempt.step(), &*session), Effect::ALL.map(|it| it == question.answer), "{name}");

@@ -2,7 +2,7 @@
 
 use netsplit_run::{Link, link, open};
 use netsplit_sim::{Manner, NodeId, Span, Time};
-use netsplit_teaching::theory::{Act, Count, Game, PAGES, Page, find, theory_aids, wrong_nodes};
+use netsplit_teaching::theory::{Act, Count, Game, PAGES, Page, find, show_of, wrong_nodes};
 
 fn game(name: &str) -> Game {
     variant(name, 0)
@@ -53,8 +53,8 @@ fn every_page_begins_and_its_runs_go_together() {
 fn every_run_has_a_direction_for_its_picture() {
     for page in PAGES {
         for (place, run) in game(page.name).runs().enumerate() {
-            let aids = theory_aids(page, place, run).unwrap_or_else(|error| panic!("{}: {error}", page.runs[place]));
-            assert!(aids.show.rows.is_some() || aids.show.messages.is_some(), "{} shows all", page.runs[place]);
+            let show = show_of(page, place, run).unwrap_or_else(|error| panic!("{}: {error}", page.runs[place]));
+            assert!(show.rows.is_some() || show.messages.is_some(), "{} shows all", page.runs[place]);
         }
     }
 }

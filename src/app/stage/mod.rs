@@ -276,7 +276,7 @@ impl Stage {
         self.now.step = state.drawn_step();
         let before = std::mem::replace(&mut self.lesson, state.lesson.as_ref().map(|open| open.lesson().clone()));
         let is_same = before.as_ref().map(Rc::as_ptr) == self.lesson.as_ref().map(Rc::as_ptr);
-        let lesson = state.lesson.as_ref().map(|open| (&**open.lesson(), open.file.aids()));
+        let lesson = state.lesson.as_ref().map(|open| &**open.lesson());
         self.fresh |= self.cluster.follow_lesson(lesson, is_same, state.ui.language);
         self.cluster.pick(state.lesson.as_ref().map(|lesson| lesson.quorums(&state.run)).unwrap_or_default());
         (self.timeline.until, self.measures.until) = (Some(state.timeline_end()), Some(state.timeline_end()));

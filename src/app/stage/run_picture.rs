@@ -96,7 +96,7 @@ impl RunPicture {
         self.asked = consistency::as_promised_now(run.session());
         // Each step has a run of its own, in which a fix may have changed the past.
         self.cluster.another_future();
-        self.cluster.follow_lesson(Some((lesson.lesson(), lesson.file.aids())), self.step.is_some(), lang);
+        self.cluster.follow_lesson(Some(lesson.lesson()), self.step.is_some(), lang);
         self.cluster.pick(lesson.quorums(run));
         (self.diagram, self.now, self.size) = (SpaceTimeView::default(), Now::default(), None);
         self.step = lesson.drawn_step(run);

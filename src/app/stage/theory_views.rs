@@ -7,7 +7,7 @@ use netsplit_draw::{Language, Palette, Surface, Thing};
 use netsplit_run::Session;
 use netsplit_sim::NodeId;
 use netsplit_teaching::lesson::Direction;
-use netsplit_teaching::theory::{Page, request_times, theory_aids, wrong_nodes};
+use netsplit_teaching::theory::{Page, request_times, show_of, wrong_nodes};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlCanvasElement;
 
@@ -71,8 +71,8 @@ impl TheoryViews {
 
 impl TheoryView {
     fn new(page: &Page, place: usize, run: &dyn Session) -> TheoryView {
-        let aids = theory_aids(page, place, run).unwrap_or_default();
-        let mut picture = RunPicture::new(aids.show.picture, Direction::of(&aids, run));
+        let show = show_of(page, place, run).unwrap_or_default();
+        let mut picture = RunPicture::new(show.picture, Direction::of_show(&show, run));
         picture.times = request_times(run);
         picture.deeds = page.deeds.iter().map(|deed| (deed.what)()).collect();
         TheoryView { picture, surface: None, hover: None, judged: None }

@@ -72,19 +72,19 @@ async fn subject(address: &Address) -> Option<Subject> {
 
 /// A lesson is shown at its middle step: its subject is there by then, and its outcome is not yet.
 fn of_lesson(text: &str) -> Option<Subject> {
-    let (read, aids) = lesson::read_with_aids(text).ok()?;
-    let shown = aids.len() / 2;
+    let read = lesson::read(text).ok()?;
+    let shown = read.steps.len() / 2;
     let mut run = lesson::begin(&read).ok()?;
-    if let Some(puzzle) = Puzzle::of(&aids) {
+    if let Some(puzzle) = &read.puzzle {
         match puzzle.question() {
             Some(question) => run = question.original_run().ok()?,
             None => play_start(puzzle, &mut *run),
         }
     }
-    for (step, aids) in read.steps.iter().zip(&aids).take(shown) {
-        lesson::play_with_aids(step, aids, &mut run, read.scenario.until).ok()?;
+    for step in read.steps.iter().take(shown) {
+        lesson::take(step, &mut run, read.scenario.until).ok()?;
     }
-    let picture = RunPicture::new(aids[shown].show.picture, Direction::of(&aids[shown], &*run));
+    let picture = RunPicture::new(read.steps[shown].show.picture, Direction::of(&read.steps[shown], &*run));
     Some((run, picture))
 }
 

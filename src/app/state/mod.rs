@@ -244,7 +244,7 @@ impl State {
         let file = self.run.own_notes().or(self.run.notes_file())?;
         // The title of a find is its verdict, which does not hold for the run with the rule.
         let with_rule = file.with_rule.as_ref().filter(|_| file.search.is_some() && self.run.is_own_with_rule());
-        let title = with_rule.map_or(&file.title, |it| &it.note.aids.caption);
+        let title = with_rule.map_or(&file.title, |it| &it.note.step.caption);
         Some(self.ui.language.either(title.as_ref()?))
     }
     /// That title, or that of the lesson that the run has come from, or else the scenario's.

@@ -10,8 +10,8 @@ use netsplit_text::told;
 fn its_puzzle_opens_whole_and_its_solution_counts() {
     let (linked, _) = link::lesson::decode(include_str!("puzzle.link")).expect("a lesson's link").expect("it opens");
     for text in [include_str!("puzzle.toml"), &linked] {
-        let (lesson, aids) = lesson::read_with_aids(text).expect("a lesson");
-        let puzzle = Puzzle::of(&aids).expect("a puzzle");
+        let lesson = lesson::read(text).expect("a lesson");
+        let puzzle = lesson.puzzle.as_ref().expect("a puzzle");
         assert_eq!(lesson.steps[0].text, told!("n1 has asked twice.", "n1 问了两次。"));
         assert!(matches!(puzzle.rule_off, RuleOff::Bug(bug) if bug.name == "deliver-on-receipt"));
         assert_eq!(puzzle.breaks.map(|it| it.name), Some("causal-delivery"));

@@ -2,40 +2,40 @@
 
 use std::rc::Rc;
 
-use netsplit_run::lesson::Aids;
 use netsplit_run::link;
 use netsplit_sim::Target;
 use netsplit_teaching::lesson;
 use netsplit_teaching::lesson::{Attempt, Lesson};
 use netsplit_text::told;
 
-fn opened() -> (Lesson, Vec<Aids>) {
+fn opened() -> Lesson {
     let (file, _) = link::lesson::decode(include_str!("lesson.link")).expect("a lesson's link").expect("it opens");
-    lesson::read_with_aids(&file).expect("a lesson")
+    lesson::read(&file).expect("a lesson")
 }
 
 #[test]
 fn its_lesson_link_opens_whole() {
-    let (lesson, aids) = opened();
+    let lesson = opened();
     assert_eq!(lesson.title, told!("A crash", "一次崩溃"));
     assert_eq!(lesson.about, told!("Three of five servers are enough.", "五台服务器中有三台就够了。"));
-    assert_eq!((lesson.minutes, lesson.after), (3, vec!["electing-a-leader".to_owned()]));
+    assert_eq!((lesson.minutes, &lesson.after), (3, &vec!["electing-a-leader".to_owned()]));
 
     let [pick, crash, _] = &lesson.steps[..] else { panic!("{} steps", lesson.steps.len()) };
     assert_eq!(pick.text, told!("Pick two majorities.", "选出两个多数。"));
-    assert!(aids[0].table);
-    assert_eq!(aids[0].pick.as_ref().map(|it| (it.among.len(), it.size)), Some((5, 3)));
+    assert!(pick.table);
+    assert_eq!(pick.pick.as_ref().map(|it| (it.among.len(), it.size)), Some((5, 3)));
     assert_eq!(crash.look, [Target::Role("leader".to_owned())]);
     assert!(crash.diagram);
     let answers: Vec<_> = crash.answers.iter().map(|answer| answer.text.clone()).collect();
     assert_eq!(answers, [told!("Yes", "会"), told!("No", "不会")]);
-    assert_eq!(aids[1].explanations, [None, Some(told!("Four of five are a majority.", "五台中的四台是多数。"))]);
+    let explanations: Vec<_> = crash.answers.iter().map(|answer| answer.explanation.clone()).collect();
+    assert_eq!(explanations, [None, Some(told!("Four of five are a majority.", "五台中的四台是多数。"))]);
 }
 
 /// The times and names are those that the release's `netsplit lesson` printed.
 #[test]
 fn its_lesson_plays_the_same_run() {
-    let lesson = Rc::new(opened().0);
+    let lesson = Rc::new(opened());
     let begin = |place: usize, micros: u64, text| {
         let (_, session) = Attempt::begin(lesson.clone(), place).expect("the step begins");
         assert_eq!(session.cursor().time.0 / 1_000, micros);

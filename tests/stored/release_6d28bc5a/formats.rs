@@ -41,8 +41,8 @@ fn its_course_keeps_its_opening_and_its_practice() {
 
 #[test]
 fn its_question_keeps_its_answer_and_its_solution() {
-    let (lesson, aids) = lesson::read_with_aids(include_str!("question.toml")).expect("a lesson");
-    let puzzle = Puzzle::of(&aids).expect("a puzzle");
+    let lesson = lesson::read(include_str!("question.toml")).expect("a lesson");
+    let puzzle = lesson.puzzle.as_ref().expect("a puzzle");
     let mut session = lesson::begin(&lesson).expect("it can be played");
     play_solution(puzzle, &mut *session);
     assert_eq!((puzzle.effect(), judge(puzzle, &*session)), (Effect::Unsafe, PuzzleVerdict::Solved));
@@ -50,8 +50,8 @@ fn its_question_keeps_its_answer_and_its_solution() {
 
 #[test]
 fn its_lesson_keeps_the_times_of_its_diagram() {
-    let (_, aids) = lesson::read_with_aids(include_str!("lesson.toml")).expect("a lesson");
-    assert_eq!(aids[0].show.times, Some(Time::ZERO + Span::millis(85)..Time::ZERO + Span::millis(215)));
+    let lesson = lesson::read(include_str!("lesson.toml")).expect("a lesson");
+    assert_eq!(lesson.steps[0].show.times, Some(Time::ZERO + Span::millis(85)..Time::ZERO + Span::millis(215)));
 }
 
 #[test]

@@ -56,8 +56,8 @@ fn its_link_with_own_notes_shows_them_at_their_moves() {
 fn its_link_with_the_moves_of_a_puzzle_is_still_a_solution() {
     let linked = include_str!("puzzle-moves.link");
     assert_eq!(link::lesson::without_moves(linked), "lesson/two-leaders/1");
-    let (_, aids) = lesson::read_with_aids(lesson::text("two-leaders").expect("a puzzle")).expect("it is read");
+    let lesson = lesson::read(lesson::text("two-leaders").expect("a puzzle")).expect("it is read");
     let session = open_link(&run_of(linked)).expect("it can be played").session;
     assert_eq!(format!("{:016x}", session.hash()), "7c0b4baff5d71bd4");
-    assert_eq!(judge(Puzzle::of(&aids).expect("a puzzle"), &*session), PuzzleVerdict::Solved);
+    assert_eq!(judge(lesson.puzzle.as_ref().expect("a puzzle"), &*session), PuzzleVerdict::Solved);
 }

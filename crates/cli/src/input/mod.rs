@@ -204,8 +204,12 @@ fn of_lesson(name: &str, LessonFile { text, step, run }: LessonFile) -> Result<I
         });
     }
     let read = lesson::read(&text).map_err(|error| InputError::File(name.to_owned(), error))?;
-    let (_, session) = lesson::Attempt::begin(read.into(), usize::MAX)
-        .map_err(|refusal| InputError::Unknown(format!("{name}: the `do` action of a step failed: {refusal}")))?;
+    let mut session = lesson::begin(&read)?;
+    // The command is about one run, so it leaves out the reruns.
+    for step in &read.steps[..read.steps.len() - 1] {
+        lesson::play(step, &mut *session, Time::ZERO + crate::lesson::LONGEST)
+            .map_err(|refusal| InputError::Unknown(format!("{name}: the `do` action of a step failed: {refusal}")))?;
+    }
     let scenario =
         Scenario { until: session.scenario().until.max(session.cursor().time), ..session.scenario().clone() };
     Ok(Input { interventions: session.interventions().to_vec(), lesson: Some((text, step)), ..Input::from(scenario) })

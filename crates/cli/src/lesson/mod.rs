@@ -10,8 +10,8 @@ use crate::input::{self, InputError, LessonFile};
 use crate::{CommandError, ExitStatus, list};
 use misses::Before;
 use netsplit_analysis::transcript::Transcript;
-use netsplit_run::lesson::{Aids, Bilingual};
-use netsplit_run::puzzle::{Effect, Puzzle};
+use netsplit_run::lesson::Bilingual;
+use netsplit_run::puzzle::Effect;
 use netsplit_run::{Refusal, Session, file};
 use netsplit_sim::{EventId, Span, Target, Time};
 use netsplit_teaching::address::Address;
@@ -21,7 +21,7 @@ use netsplit_teaching::{PUZZLES, lesson};
 use std::io::Write;
 
 /// Nobody waits longer than this for a step to be over.
-const LONGEST: Span = Span::secs(60);
+pub(crate) const LONGEST: Span = Span::secs(60);
 
 /// Plays a lesson, or lists those that there are.
 pub fn lesson(how: &LessonArgs, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
@@ -54,8 +54,8 @@ pub fn lesson(how: &LessonArgs, out: &mut impl Write) -> Result<ExitStatus, Comm
         let (read, moves) = notes::read(&given).map_err(|error| CommandError::Lesson(name.to_owned(), error))?;
         notes::print(&read, moves, &say, &mut steps)?
     } else {
-        let (lesson, aids) = read(name, &given.text)?;
-        play(&lesson, &aids, &say, &mut steps)?
+        let lesson = read(name, &given.text)?;
+        play(&lesson, &say, &mut steps)?
     };
     if how.json {
         writeln!(out, "{}", serde_json::json!({ "lesson": name, "mistakes": mistakes }))?;
@@ -70,8 +70,8 @@ pub fn mistakes(given: &LessonFile) -> Result<Vec<String>, String> {
         let (read, moves) = notes::read(given).map_err(|error| error.to_string())?;
         notes::print(&read, moves, say, out)
     } else {
-        let (lesson, aids) = lesson::read_with_aids(&given.text).map_err(|error| error.to_string())?;
-        play(&lesson, &aids, say, out)
+        let lesson = lesson::read(&given.text).map_err(|error| error.to_string())?;
+        play(&lesson, say, out)
     };
     played.map_err(|error| error.to_string())
 }
@@ -79,20 +79,19 @@ pub fn mistakes(given: &LessonFile) -> Result<Vec<String>, String> {
 /// Prints what comes of each step, and returns the mistakes.
 fn play(
     lesson: &Lesson,
-    aids: &[Aids],
     say: &impl Fn(&Bilingual) -> String,
     out: &mut impl Write,
 ) -> Result<Vec<String>, CommandError> {
     writeln!(out, "{}: {}", say(&lesson.title), say(&lesson.about))?;
     let mut session = lesson::begin(lesson).map_err(InputError::from)?;
     let mut mistakes = Vec::new();
-    if let Some(puzzle) = Puzzle::of(aids) {
+    if let Some(puzzle) = &lesson.puzzle {
         play_start(puzzle, &mut *session);
         if let Some(question) = puzzle.question() {
             question::print(question, say, out)?;
         }
-        let last = aids.len() - 1;
-        let direction = Direction::of(&aids[last], &*session);
+        let last = lesson.steps.len() - 1;
+        let direction = Direction::of(&lesson.steps[last], &*session);
         writeln!(out, "\n{}", say(&direction.say(&lesson.steps[last].text, &*session)))?;
         mistakes.extend(match puzzle.question() {
             Some(question) if question.answer != Effect::Unsafe => {
@@ -101,19 +100,19 @@ fn play(
             _ => puzzle::solve(puzzle, &mut *session, say, out)?,
         });
     } else {
-        for (number, (step, aids)) in (1..).zip(lesson.steps.iter().zip(aids)) {
-            let direction = Direction::of(aids, &*session);
+        for (number, step) in (1..).zip(&lesson.steps) {
+            let direction = Direction::of(step, &*session);
             writeln!(out, "\n{number}. at {}: {}", session.cursor().time, say(&direction.say(&step.text, &*session)))?;
-            if let Some(caption) = &aids.caption {
+            if let Some(caption) = &step.caption {
                 writeln!(out, "   caption: {}", say(&direction.say(caption, &*session)))?;
             }
-            for mistake in take(step, aids, &mut session, say, out)? {
+            for mistake in take(step, &mut session, say, out)? {
                 writeln!(out, "   {mistake}")?;
                 mistakes.push(format!("step {number}: {mistake}"));
             }
         }
     }
-    for it in unseen(lesson, aids).map_err(failed)? {
+    for it in unseen(lesson).map_err(failed)? {
         let mistake = format!("NEVER OCCURS, in `{}` of step {}: {}", it.key, it.place + 1, it.name);
         writeln!(out, "\n{mistake}")?;
         mistakes.push(mistake);
@@ -138,20 +137,19 @@ fn unknown(name: &str) -> InputError {
     InputError::Unknown(format!("no such lesson or file: {name:?}{meant}. `netsplit lesson` lists the lessons"))
 }
 
-fn read(name: &str, text: &str) -> Result<(Lesson, Vec<Aids>), CommandError> {
-    lesson::read_with_aids(text).map_err(|error| CommandError::Lesson(name.to_owned(), error))
+fn read(name: &str, text: &str) -> Result<Lesson, CommandError> {
+    lesson::read(text).map_err(|error| CommandError::Lesson(name.to_owned(), error))
 }
 
 /// Takes a step, and returns its mistakes.
 fn take(
     step: &Step,
-    aids: &Aids,
     run: &mut Box<dyn Session>,
     say: &impl Fn(&Bilingual) -> String,
     out: &mut impl Write,
 ) -> Result<Vec<String>, CommandError> {
     let session = &**run;
-    let direction = Direction::of(aids, session);
+    let direction = Direction::of(step, session);
     let named = |target: &Target| {
         let nodes = lesson::nodes(target, session).into_iter();
         nodes.map(|node| session.names()[node.index()].clone()).collect::<Vec<_>>().join(", ")
@@ -159,7 +157,7 @@ fn take(
     if !step.look.is_empty() {
         writeln!(out, "   look at: {}", step.look.iter().map(named).collect::<Vec<_>>().join(", "))?;
     }
-    if let Some(mut picking) = aids.pick.clone().map(Picking::new) {
+    if let Some(mut picking) = step.pick.clone().map(Picking::new) {
         picking.complete(session);
         writeln!(out, "   picked: {}", say(&picking.status(session)))?;
     }
@@ -167,13 +165,12 @@ fn take(
     let (state, end) = (Before::of(session), Time::ZERO + LONGEST);
     let over = lesson::play(step, &mut **run, end).map_err(failed)?;
     let mut mistakes = state.misses(step, &**run);
-    // A rerun replaces the trace that shows the misses, so it comes in a step of its own.
-    let idle = Step { deeds: Vec::new(), until: None, lasts: None, ..step.clone() };
-    lesson::play_with_aids(&idle, aids, run, end).map_err(failed)?;
-    let session = &mut **run;
-    if let Some(rerun) = &aids.rerun {
+    // A rerun replaces the trace that shows the misses, so it comes after them.
+    if let Some(rerun) = &step.rerun {
+        *run = lesson::start_again(rerun, &**run).map_err(failed)?;
         writeln!(out, "   rerun: {}", say(&rerun.label))?;
     }
+    let session = &mut **run;
     let transcript = Transcript::of(session);
     if !step.deeds.is_empty() {
         let here = session.cursor();
@@ -201,14 +198,14 @@ fn take(
         None => {}
     }
     let right = lesson::right(step, session);
-    for ((answer, why), right) in step.answers.iter().zip(&aids.explanations).zip(&right) {
+    for (answer, right) in step.answers.iter().zip(&right) {
         writeln!(
             out,
             "   {} {}",
             if *right { "right:" } else { "wrong:" },
             say(&direction.renamed(&answer.text, session))
         )?;
-        if let Some(why) = why.as_ref().filter(|_| !right) {
+        if let Some(why) = answer.explanation.as_ref().filter(|_| !right) {
             writeln!(out, "      {}", say(&direction.say(why, session)))?;
         }
     }

@@ -228,12 +228,12 @@ fn siblings_stand_one_below_the_other_and_clients_are_people() {
 fn every_step_of_every_lesson_shows_its_data_without_overlaps_or_cut_values() {
     let mut found = Vec::new();
     for name in lesson::NAMES {
-        let (lesson, aids) = lesson::read_with_aids(lesson::text(name).unwrap()).unwrap();
+        let lesson = lesson::read(lesson::text(name).unwrap()).unwrap();
         let mut session = lesson::begin(&lesson).unwrap();
-        for (nth, (step, aids)) in lesson.steps.iter().zip(&aids).enumerate() {
-            let flaws = flaws(&*session, &Direction::of(aids, &*session));
+        for (nth, step) in lesson.steps.iter().enumerate() {
+            let flaws = flaws(&*session, &Direction::of(step, &*session));
             found.extend(flaws.into_iter().map(|flaw| format!("{name}/{} {flaw}", nth + 1)));
-            lesson::play_with_aids(step, aids, &mut session, lesson.scenario.until).unwrap();
+            lesson::take(step, &mut session, lesson.scenario.until).unwrap();
         }
     }
     assert!(found.is_empty(), "{}", found.join("\n"));
@@ -243,11 +243,11 @@ fn every_step_of_every_lesson_shows_its_data_without_overlaps_or_cut_values() {
 fn hidden_nodes_take_no_seat_and_the_others_have_the_lessons_names_and_rows() {
     let text = "title = 'T'\nabout = 'A'\nminutes = 1\nscenario = 'raft/calm'\n[[step]]\ntext = 'Look.'\n\
         show = { nodes = ['n2', 'n4'], rows = ['log'], names = { n2 = { text = 'Paris', zh = 'Bali' } } }";
-    let (lesson, aids) = lesson::read_with_aids(text).unwrap();
+    let lesson = lesson::read(text).unwrap();
     let mut session = lesson::begin(&lesson).unwrap();
     go_to_key_moment(&mut *session);
     let (session, mut view, mut now) = (&*session, ClusterView::new(), Now::default());
-    now.direct(&Direction::of(&aids[0], session), session, Language::Zh);
+    now.direct(&Direction::of(&lesson.steps[0], session), session, Language::Zh);
     now.look(session);
     view.layout(840.0, 517.0, session);
     view.frame(&Glance { lang: Language::Zh, calm: true, ..glance(session, &now, 0.0) });

@@ -10,8 +10,6 @@ use crate::{Glance, Now};
 use netsplit_analysis::picture::{self, Partition};
 use netsplit_protocols::picture::PictureKind;
 use netsplit_run::Session;
-use netsplit_run::lesson::Aids;
-use netsplit_run::puzzle::Puzzle;
 use netsplit_sim::{NodeId, Span, Time};
 use netsplit_teaching::lesson::puzzle::play_solution;
 use netsplit_teaching::lesson::{self, Direction, Lesson};
@@ -38,22 +36,21 @@ pub struct LessonLayout {
 }
 
 impl LessonLayout {
-    fn of(lesson: &Lesson, aids: &[Aids], lang: Language) -> LessonLayout {
+    fn of(lesson: &Lesson, lang: Language) -> LessonLayout {
         let mut layout = LessonLayout {
             lang,
             hidden: None,
             row_counts: Vec::new(),
             demands: Vec::new(),
-            needs_captions: aids.iter().any(|aids| aids.pick.is_some()),
+            needs_captions: lesson.steps.iter().any(|step| step.pick.is_some()),
             planned: Vec::new(),
             lead_ups: Vec::new(),
         };
         let Ok(mut session) = lesson::begin(lesson) else { return layout };
-        let puzzle = Puzzle::of(aids);
         let (mut view, mut now, mut lead_up) = (ClusterView::new(), Now::default(), Span::ZERO);
-        for (place, (step, aids)) in lesson.steps.iter().zip(aids).enumerate() {
-            let (start, direction) = (session.cursor(), Direction::of(aids, &*session));
-            let has_cards = aids.show.picture == PictureKind::Cards;
+        for (place, step) in lesson.steps.iter().enumerate() {
+            let (start, direction) = (session.cursor(), Direction::of(step, &*session));
+            let has_cards = step.show.picture == PictureKind::Cards;
             layout.lead_ups.push(lead_up);
             if has_cards {
                 layout
@@ -66,16 +63,16 @@ impl LessonLayout {
                 view.find_nodes(&*session);
                 layout.measure(&mut view, &mut now, &*session, 0.0);
             }
-            if let Some(puzzle) = puzzle.filter(|_| place + 1 == lesson.steps.len()) {
+            if let Some(puzzle) = lesson.puzzle.as_ref().filter(|_| place + 1 == lesson.steps.len()) {
                 play_solution(puzzle, &mut *session);
             }
-            if lesson::play_with_aids(step, aids, &mut session, LATEST).is_err() {
+            if lesson::take(step, &mut session, LATEST).is_err() {
                 break;
             }
             if layout.planned.is_empty() {
                 layout.planned = Partition::of(&*session).groups;
             }
-            if aids.rerun.is_some() {
+            if step.rerun.is_some() {
                 lead_up = Span::ZERO;
             } else if session.cursor() != start {
                 lead_up = session.cursor().time.since(start.time);
@@ -140,11 +137,11 @@ fn replay(session: &mut dyn Session, events: u32, mut see: impl FnMut(&dyn Sessi
 impl ClusterView {
     /// Keeps room for all steps of the open lesson, if there is one. Lay the picture out again if this returns true.
     /// `is_same` says whether it is the lesson of the last call.
-    pub fn follow_lesson(&mut self, open: Option<(&Lesson, &[Aids])>, is_same: bool, lang: Language) -> bool {
+    pub fn follow_lesson(&mut self, open: Option<&Lesson>, is_same: bool, lang: Language) -> bool {
         if is_same && self.lesson.as_ref().map(|layout| layout.lang) == open.map(|_| lang) {
             return false;
         }
-        self.lesson = open.map(|(lesson, aids)| LessonLayout::of(lesson, aids, lang));
+        self.lesson = open.map(|lesson| LessonLayout::of(lesson, lang));
         if let Some(layout) = &self.lesson {
             (self.demand, self.needs_captions) = (layout.demand(), layout.needs_captions);
             if !layout.planned.is_empty() {

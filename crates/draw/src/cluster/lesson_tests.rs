@@ -10,22 +10,22 @@ use netsplit_teaching::lesson;
 
 /// Calls `see` with the picture at the beginning of each step, and the step's number from 1.
 fn take(text: &str, (width, height): (f64, f64), mut see: impl FnMut(usize, &ClusterView)) {
-    let (lesson, aids) = lesson::read_with_aids(text).unwrap();
+    let lesson = lesson::read(text).unwrap();
     let (mut view, mut now) = (ClusterView::new(), Now::default());
     let mut session = lesson::begin(&lesson).unwrap();
-    view.follow_lesson(Some((&lesson, &aids[..])), false, Language::En);
-    for (place, (step, aids)) in lesson.steps.iter().zip(&aids).enumerate() {
-        if aids.show.picture != PictureKind::Diagram {
-            now.direct(&Direction::of(aids, &*session), &*session, Language::En);
+    view.follow_lesson(Some(&lesson), false, Language::En);
+    for (place, step) in lesson.steps.iter().enumerate() {
+        if step.show.picture != PictureKind::Diagram {
+            now.direct(&Direction::of(step, &*session), &*session, Language::En);
             now.step = Some(LessonStep::new(place, session.cursor(), &step.text.en));
             now.look(&*session);
-            view.show(aids.show.picture);
+            view.show(step.show.picture);
             view.layout(width, height, &*session);
             view.frame(&Glance { calm: true, ..glance(&*session, &now, 0.0) });
             see(place + 1, &view);
         }
-        lesson::play_with_aids(step, aids, &mut session, lesson.scenario.until).unwrap();
-        if aids.rerun.is_some() {
+        lesson::take(step, &mut session, lesson.scenario.until).unwrap();
+        if step.rerun.is_some() {
             view.another_future();
         }
     }
@@ -35,11 +35,11 @@ fn take(text: &str, (width, height): (f64, f64), mut see: impl FnMut(usize, &Clu
 fn in_every_lesson_a_node_has_one_form_and_one_seat_and_pills_are_in_order() {
     let mut found = Vec::new();
     for (name, size) in lesson::NAMES.iter().flat_map(|name| CANVASES.map(|size| (name, size))) {
-        let (_, aids) = lesson::read_with_aids(lesson::text(name).unwrap()).unwrap();
+        let steps = lesson::read(lesson::text(name).unwrap()).unwrap().steps;
         let mut known = BTreeMap::new();
         take(lesson::text(name).unwrap(), size, |step, view| {
             // On a ring, a node's place is its hash, which a rerun may choose in another way.
-            let reruns = aids[..step - 1].iter().filter(|it| it.rerun.is_some()).count();
+            let reruns = steps[..step - 1].iter().filter(|it| it.rerun.is_some()).count();
             let ring = (view.kind == PictureKind::Ring).then_some(reruns);
             // Another partition has other seats, and so has a step that shows other nodes.
             let arrangement = (view.scene.is_some(), ring, view.planned.clone(), Vec::from_iter(view.shown()));

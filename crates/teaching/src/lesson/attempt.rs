@@ -4,8 +4,8 @@
 //! reports actions that no step asked for, and steps that take too long. [`Attempt::begin`] is the way back from both:
 //! it replays the lesson as it is meant, whatever the reader did.
 
-use super::puzzle::{Puzzle, play_start};
-use super::{Aids, Lesson, Step, begin, hit, nodes, play_with_aids};
+use super::puzzle::play_start;
+use super::{Lesson, Step, begin, hit, nodes, take};
 use netsplit_run::branches::begun;
 use netsplit_run::{Cursor, Refusal, Session, Tree};
 use netsplit_sim::trace::What;
@@ -32,38 +32,24 @@ pub struct Attempt {
 }
 
 impl Attempt {
-    /// Begins a lesson at a step, counted from 0, or at its last one. The steps before it are played as they are meant.
+    /// Begins a lesson at a step, counted from 0, or at its last one. The steps before it are played as they are meant. A step
+    /// with a rerun leads to another run, so it ends by beginning the next step with this function, and not by [`Attempt::go_on`].
     ///
     /// # Errors
     /// The scenario cannot be played, or an earlier step asks for something impossible.
     pub fn begin(lesson: Rc<Lesson>, place: usize) -> Result<(Attempt, Box<dyn Session>), Refusal> {
-        Attempt::begin_with_aids(lesson, &[], place)
-    }
-
-    /// As [`Attempt::begin`], and follows the reruns in the aids of each step. A step with a rerun leads to another run, so
-    /// it ends by beginning the next step with this function, and not by [`Attempt::go_on`].
-    ///
-    /// # Errors
-    /// The scenario cannot be played, or an earlier step asks for something impossible.
-    pub fn begin_with_aids(
-        lesson: Rc<Lesson>,
-        aids: &[Aids],
-        place: usize,
-    ) -> Result<(Attempt, Box<dyn Session>), Refusal> {
         let place = place.min(lesson.steps.len().saturating_sub(1));
-        let mut aids = aids.to_vec();
-        aids.resize(lesson.steps.len(), Aids::default());
         let mut session = begin(&lesson)?;
-        if let Some(puzzle) = Puzzle::of(&aids) {
+        if let Some(puzzle) = &lesson.puzzle {
             match puzzle.question() {
                 Some(question) if place == 0 => session = question.original_run()?,
                 _ => play_start(puzzle, &mut *session),
             }
         }
-        for (step, aids) in lesson.steps[..place].iter().zip(&aids) {
-            play_with_aids(step, aids, &mut session, LATEST)?;
+        for step in &lesson.steps[..place] {
+            take(step, &mut session, LATEST)?;
         }
-        let (usual, accepted) = (durations(&lesson, &aids)?, session.interventions().to_vec());
+        let (usual, accepted) = (durations(&lesson)?, session.interventions().to_vec());
         let mut attempt = Attempt { lesson, usual, place, start: session.cursor(), asked: Vec::new(), accepted };
         attempt.enter(&*session);
         Ok((attempt, session))
@@ -152,15 +138,15 @@ impl Attempt {
 }
 
 /// How long each step takes when the lesson is played as it is meant.
-fn durations(lesson: &Lesson, aids: &[Aids]) -> Result<Vec<Span>, Refusal> {
+fn durations(lesson: &Lesson) -> Result<Vec<Span>, Refusal> {
     let mut session = begin(lesson)?;
-    let duration = |(step, aids): (&Step, &Aids)| {
+    let duration = |step: &Step| {
         let start = session.cursor().time;
         // An impossible action is reported when the reader comes to it.
-        let _refused = play_with_aids(step, aids, &mut session, LATEST);
+        let _refused = take(step, &mut session, LATEST);
         session.cursor().time.max(start).since(start)
     };
-    Ok(lesson.steps.iter().zip(aids).map(duration).collect())
+    Ok(lesson.steps.iter().map(duration).collect())
 }
 
 /// Whether what was done in an event is what was asked for, to one of the allowed nodes.

@@ -1,7 +1,7 @@
 //! A step's `show`, applied to the run as it stands when the step begins. Every picture and text asks here what
 //! is shown and what it is called, so that they agree.
 
-use super::{Aids, Bilingual, Show, filled, nodes};
+use super::{Bilingual, Show, Step, filled, nodes};
 use netsplit_analysis::picture;
 use netsplit_run::{MailNow, Session};
 use netsplit_sim::card::{Item, Quorum, Row};
@@ -23,19 +23,22 @@ pub struct Direction {
 }
 
 impl Direction {
-    /// The direction of a step that begins at the cursor. If nobody has the roles that `nodes` names, all nodes are shown.
-    pub fn of(aids: &Aids, session: &dyn Session) -> Direction {
-        let shown: Vec<_> = aids.show.nodes.iter().flatten().flat_map(|target| nodes(target, session)).collect();
+    /// The direction of a step that begins at the cursor.
+    pub fn of(step: &Step, session: &dyn Session) -> Direction {
+        Direction { has_caption: step.caption.is_some(), ..Direction::of_show(&step.show, session) }
+    }
+
+    /// That of a picture without a caption. If nobody has the roles that `nodes` names, all nodes are shown.
+    pub fn of_show(show: &Show, session: &dyn Session) -> Direction {
+        let shown: Vec<_> = show.nodes.iter().flatten().flat_map(|target| nodes(target, session)).collect();
         let all = (0..session.names().len() as u16).map(NodeId);
         let hidden = all.filter(|node| !shown.is_empty() && !shown.contains(node)).collect();
-        Direction { show: aids.show.clone(), hidden, has_caption: aids.caption.is_some(), problem: None }
+        Direction { show: show.clone(), hidden, has_caption: false, problem: None }
     }
 
     /// That of a problem's figure, which has no headline. A diagram shows these `times`.
     pub(crate) fn of_problem(show: &Show, times: Range<Time>, session: &dyn Session) -> Direction {
-        let mut aids = Aids::default();
-        aids.show = show.clone();
-        Direction { has_caption: true, problem: Some(times), ..Direction::of(&aids, session) }
+        Direction { has_caption: true, problem: Some(times), ..Direction::of_show(show, session) }
     }
 
     /// The times that a diagram shows, if it does not choose them itself.

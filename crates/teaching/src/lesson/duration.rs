@@ -1,14 +1,8 @@
 //! How much simulated time a lesson takes, and what its steps are called.
 
 use super::direction::Direction;
-use super::puzzle::Puzzle;
-use super::{Aids, Bilingual, Lesson, begin, play_with_aids};
+use super::{Bilingual, Lesson, begin, take};
 use netsplit_sim::{Span, Time};
-
-/// The time at which a lesson ends if every step is played as it is meant. `None` if it cannot be played.
-pub fn end(lesson: &Lesson) -> Option<Time> {
-    outline(lesson, &[]).map(|outline| outline.end)
-}
 
 /// What a lesson comes to if every step is played as it is meant.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -20,17 +14,16 @@ pub struct Outline {
 }
 
 /// Plays a lesson as it is meant. Nothing if that fails, or for a puzzle, which has no end.
-pub fn outline(lesson: &Lesson, aids: &[Aids]) -> Option<Outline> {
-    if Puzzle::of(aids).is_some() {
+pub fn outline(lesson: &Lesson) -> Option<Outline> {
+    if lesson.puzzle.is_some() {
         return None;
     }
     let mut session = begin(lesson).ok()?;
     let mut outline = Outline { captions: Vec::new(), end: Time::ZERO };
-    for (place, step) in lesson.steps.iter().enumerate() {
-        let aids = aids.get(place).cloned().unwrap_or_default();
-        let direction = Direction::of(&aids, &*session);
-        outline.captions.push(aids.caption.as_ref().map(|caption| direction.say(caption, &*session)));
-        play_with_aids(step, &aids, &mut session, Time(Span::secs(60).0)).ok()?;
+    for step in &lesson.steps {
+        let direction = Direction::of(step, &*session);
+        outline.captions.push(step.caption.as_ref().map(|caption| direction.say(caption, &*session)));
+        take(step, &mut session, Time(Span::secs(60).0)).ok()?;
         outline.end = outline.end.max(session.cursor().time);
     }
     Some(outline)

@@ -1,6 +1,6 @@
 //! The nodes that a step or a note singles out.
 
-use super::{Aids, Bilingual, Step, nodes};
+use super::{Bilingual, Step, nodes};
 use netsplit_run::Session;
 use netsplit_sim::NodeId;
 
@@ -15,9 +15,9 @@ pub struct Marks {
 
 impl Marks {
     /// The marks of a step that begins at the cursor.
-    pub fn of(step: &Step, aids: &Aids, session: &dyn Session) -> Marks {
+    pub fn of(step: &Step, session: &dyn Session) -> Marks {
         let mut wrong = Vec::new();
-        for (target, word) in &aids.wrong {
+        for (target, word) in &step.wrong {
             wrong.extend(nodes(target, session).into_iter().map(|node| (node, word.clone())));
         }
         let mut look: Vec<NodeId> = step.look.iter().flat_map(|target| nodes(target, session)).collect();

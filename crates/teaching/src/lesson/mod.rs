@@ -4,9 +4,6 @@
 //! A lesson is a scenario with steps. A step ends when a condition becomes true, and the answers to a question are
 //! conditions too. So no right answer is written down, and a lesson cannot contradict its run.
 //!
-//! `Step` is a released struct and gets no field. So a step's explanations, table and quorums to pick are `Aids`, which
-//! `read_with_aids` returns beside the lesson.
-//!
 //! The page plays until the step's condition holds (`src/app/state/searches/breakpoints.rs`), and keeps the reader's choices in
 //! `src/app/state/lessons/lesson.rs`.
 
@@ -25,17 +22,14 @@ mod unseen;
 
 pub use attempt::Attempt;
 pub use direction::Direction;
-pub use duration::end;
 pub use duration::{Outline, outline};
 pub use marks::Marks;
-pub use markup::code_spans;
-pub use markup::{Piece, pieces, plain};
-pub use netsplit_run::lesson::{Aids, Answer, Bilingual, Pick, Rerun, Show};
+pub use markup::{Piece, code_spans, pieces, plain};
+pub use netsplit_run::lesson::{Answer, Bilingual, Pick, Rerun, Show};
 pub use own_notes::{Draft, OwnNotes};
 pub use picking::Picking;
-pub use rerun::play_with_aids;
-pub use shelf::{NAMES, nearest, text};
-pub use shelf::{of_protocol, puzzle_of_bug};
+pub use rerun::{start_again, take};
+pub use shelf::{NAMES, nearest, of_protocol, puzzle_of_bug, text};
 pub use unseen::unseen;
 
 use netsplit_analysis::find::{Lexicon, Pursued, Pursuit, Way, sight};
@@ -58,22 +52,13 @@ const PORTION: u32 = 4_096;
 /// # Errors
 /// What is wrong with it, and where.
 pub fn read(text: &str) -> Result<Lesson, FileError> {
-    read_with_aids(text).map(|(lesson, _)| lesson)
-}
-
-/// Reads a lesson's file like [`read`], with the aids of each step.
-///
-/// # Errors
-/// What is wrong with it, and where.
-pub fn read_with_aids(text: &str) -> Result<(Lesson, Vec<Aids>), FileError> {
-    let (lesson, aids) = file::lesson_with_aids(text)?;
+    let lesson = file::lesson(text)?;
     // It can be played, or the file would have been refused.
     let session = open_unhashed(lesson.scenario.clone());
     let names = session.map(|session| Lexicon::of(&*session).names(&*session)).unwrap_or_default();
-    let lesson = lesson.read(|written| {
+    lesson.read(|written| {
         Query::read(&written.text, &names).map_err(|mistake| file::misread_condition(text, written, mistake))
-    })?;
-    Ok((lesson, aids))
+    })
 }
 
 /// The run of a lesson, in which everybody has started and nothing else has happened.
@@ -141,7 +126,7 @@ pub fn right(step: &Step, session: &dyn Session) -> Vec<bool> {
 }
 
 /// Does what a step asks for, and plays until it is over, but not beyond a time. Answers with the event before that; nothing if
-/// its condition never comes true.
+/// its condition never comes true. It stays in this run; [`take`] also follows a `rerun`.
 ///
 /// # Errors
 /// What the step asks for cannot be done.

@@ -1,29 +1,31 @@
 //! Starts a lesson's run again with other settings, and replays what the steps before did.
 
-use super::{Aids, PORTION, Rerun, Step, play};
+use super::{PORTION, Rerun, Step, play};
 use netsplit_run::check::check_interventions;
 use netsplit_run::{Progress, Refusal, Session, open};
 use netsplit_sim::{EventId, Time};
 
-/// Takes a step like [`play`]. If the step has a `rerun`, `session` becomes the new run.
+/// Takes a whole step: it is [played](play), and if it has a `rerun`, `session` becomes the new run.
 ///
 /// # Errors
 /// What the step asks for cannot be done.
-pub fn play_with_aids(
+pub fn take(
     step: &Step,
-    aids: &Aids,
     session: &mut Box<dyn Session>,
     until: Time,
 ) -> Result<Option<EventId>, Refusal> {
     let over = play(step, &mut **session, until)?;
-    if let Some(rerun) = &aids.rerun {
+    if let Some(rerun) = &step.rerun {
         *session = start_again(rerun, &**session)?;
     }
     Ok(over)
 }
 
 /// The new run, at the time at which the next step begins. Earlier actions become entries of its timeline.
-fn start_again(rerun: &Rerun, before: &dyn Session) -> Result<Box<dyn Session>, Refusal> {
+///
+/// # Errors
+/// The new run cannot be played.
+pub fn start_again(rerun: &Rerun, before: &dyn Session) -> Result<Box<dyn Session>, Refusal> {
     let replayed = before.scenario().timeline.iter().skip(rerun.scenario.timeline.len());
     let mut actions: Vec<_> = replayed.chain(before.interventions()).cloned().collect();
     actions.retain(|action| {

@@ -1,8 +1,8 @@
 //! Finds the pictures, rows, message types and quorums that a lesson's `show` names, and that its runs never have.
 
 use super::direction::{REQUEST, quorum_words};
-use super::puzzle::{Puzzle, play_solution};
-use super::{Aids, Lesson, begin, play_with_aids};
+use super::puzzle::play_solution;
+use super::{Lesson, Step, begin, take};
 use netsplit_analysis::picture;
 use netsplit_protocols::picture::PictureKind;
 use netsplit_run::{Recorded, Refusal, Session};
@@ -32,24 +32,24 @@ struct Seen {
 ///
 /// # Errors
 /// The lesson cannot be played.
-pub fn unseen(lesson: &Lesson, aids: &[Aids]) -> Result<Vec<Unseen>, Refusal> {
+pub fn unseen(lesson: &Lesson) -> Result<Vec<Unseen>, Refusal> {
     let (mut session, mut seen) = (begin(lesson)?, Seen::default());
     seen.rows.insert(REQUEST.to_owned());
-    if let Some(puzzle) = Puzzle::of(aids) {
+    if let Some(puzzle) = &lesson.puzzle {
         play_solution(puzzle, &mut *session);
     }
-    for (step, aids) in lesson.steps.iter().zip(aids) {
-        if aids.rerun.is_some() {
+    for step in &lesson.steps {
+        if step.rerun.is_some() {
             seen.add(&*session);
         }
-        play_with_aids(step, aids, &mut session, Time(Span::secs(60).0))?;
+        take(step, &mut session, Time(Span::secs(60).0))?;
     }
     seen.add(&*session);
     let kinds = [PictureKind::Cards, PictureKind::Diagram].into_iter().chain(picture::own_kind(&*session));
     let logs = picture::has_logs(&*session).then_some(picture::Logs::KIND);
     let pictures: BTreeSet<_> = kinds.chain(logs).map(|kind| kind.name().to_owned()).collect();
     let mut found: Vec<Unseen> = Vec::new();
-    for (place, Aids { show, .. }) in aids.iter().enumerate() {
+    for (place, Step { show, .. }) in lesson.steps.iter().enumerate() {
         for (key, named, known) in [
             ("picture", &Some(vec![show.picture.name().to_owned()]), &pictures),
             ("rows", &show.rows, &seen.rows),

@@ -5,7 +5,7 @@ use super::{Page, text};
 use netsplit_protocols::{Words, words};
 use netsplit_run::Session;
 use netsplit_run::file::{FileError, read_show};
-use netsplit_run::lesson::Aids;
+use netsplit_run::lesson::Show;
 use netsplit_sim::{InterventionKind, NodeId, Span, Time};
 use std::ops::Range;
 
@@ -15,14 +15,12 @@ const BROKEN: Words = words("invariant violated", "破坏不变式");
 const BEFORE_REQUEST: Span = Span::millis(5);
 const AFTER_REQUEST: Span = Span::millis(50);
 
-/// The direction of a page's run, by its place among them.
+/// What the picture of a page's run shows, by the run's place among them.
 ///
 /// # Errors
 /// `pictures.toml` has no table for the run, or one with a mistake. A test reads them all.
-pub fn aids(page: &Page, place: usize, run: &dyn Session) -> Result<Aids, FileError> {
-    let mut aids = Aids::default();
-    aids.show = read_show(text("pictures.toml"), page.runs[place].trim_end_matches(".toml"), run.scenario())?;
-    Ok(aids)
+pub fn show_of(page: &Page, place: usize, run: &dyn Session) -> Result<Show, FileError> {
+    read_show(text("pictures.toml"), page.runs[place].trim_end_matches(".toml"), run.scenario())
 }
 
 /// The times that a diagram of a page shows: those around the run's first planned request. All of a page's diagrams then have

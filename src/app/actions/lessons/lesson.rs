@@ -74,7 +74,7 @@ pub(crate) fn show(app: &App, (lesson, run): (LessonState, CurrentRun)) {
 pub(crate) fn settle(app: &App) {
     let fragment = app.change(|state| {
         let lesson = state.lesson.as_ref()?;
-        let (diagram, table) = (lesson.step().diagram, lesson.aids().table);
+        let (diagram, table) = (lesson.step().diagram, lesson.step().table);
         state.ui.middle = if diagram || table { Middle::Both } else { Middle::Cluster };
         state.ui.diagram = if table { Diagram::Replicas } else { Diagram::SpaceTime };
         lesson.file.predictions.reach(lesson.place());

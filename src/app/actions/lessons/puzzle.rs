@@ -80,7 +80,7 @@ pub(crate) fn tell_recorded(app: &App) {
 fn show_run(app: &App, session: Box<dyn Session>) {
     let Some(open) = app.change(|state| state.lesson.take()) else { return };
     let mut run = CurrentRun::around(session);
-    run.open_on(open.aids().show.picture);
+    run.open_on(open.step().show.picture);
     lesson::show(app, (open, run));
 }
 

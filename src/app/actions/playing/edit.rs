@@ -148,7 +148,7 @@ pub(crate) fn go_back(app: &App) -> bool {
     // The run before a puzzle was started again belongs to the same puzzle.
     let puzzle = app.change(|state| state.lesson.take_if(|lesson| lesson.puzzle.is_some()));
     if let Some(puzzle) = &puzzle {
-        run.open_on(puzzle.aids().show.picture);
+        run.open_on(puzzle.step().show.picture);
     }
     run::replace(app, run, false);
     app.change(|state| state.lesson = puzzle);

@@ -155,7 +155,7 @@ fn step(app: &App, place: usize, note: &PlacedNote) -> Step {
 fn with_rule(run: &CurrentRun, language: Language) -> Option<&str> {
     // The other run has no moves.
     let file = run.notes_file().filter(|_| run.session().interventions().is_empty() && !notes::has_rule_on(run))?;
-    Some(language.either(file.with_rule.as_ref()?.note.aids.caption.as_ref()?))
+    Some(language.either(file.with_rule.as_ref()?.note.step.caption.as_ref()?))
 }
 
 /// Where the gallery leads on to. Notes in another page or for a room end here, and so do own ones that name no next run.

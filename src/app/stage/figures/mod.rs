@@ -83,7 +83,7 @@ pub(crate) fn of_notes(
 pub(crate) fn of_lesson(text: &str, formats: &[Format], see: &mut dyn FnMut(Figure)) -> Result<(), Box<dyn Error>> {
     let file = LessonFile::own(text.to_owned())?;
     let mut pictures = pictures(formats);
-    for place in 0..file.aids().len() {
+    for place in 0..file.step_count() {
         let (lesson, run) = LessonState::begin(file.clone(), place)?;
         for (format, picture) in &mut pictures {
             picture.show_step(&lesson, &run, format.lang);

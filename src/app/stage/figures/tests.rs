@@ -135,7 +135,7 @@ fn the_figure_of_every_note_can_be_read_and_has_what_the_note_marks() {
         let file = notes::read(&std::fs::read_to_string(path).unwrap(), None).unwrap();
         let name = &file.scenario.name;
         found.extend(flaws_of_notes(name, &file.scenario, &file.notes, &formats));
-        let is_cards = |note: &Note| note.aids.show.picture == PictureKind::Cards;
+        let is_cards = |note: &Note| note.step.show.picture == PictureKind::Cards;
         let falls_back = file.notes.last().is_some_and(is_cards) && !file.notes.iter().all(is_cards);
         found.push(Vec::from_iter(
             falls_back.then(|| format!("{name} gives up its picture for cards at its last note")),

@@ -3,7 +3,7 @@
 use super::lesson::LessonState;
 use crate::app::browser::RunStorage;
 use netsplit_run::Session;
-use netsplit_run::lesson::Aids;
+use netsplit_run::lesson::Show;
 use netsplit_sim::NodeId;
 use netsplit_teaching::address::Address;
 use netsplit_teaching::lesson::Direction;
@@ -79,12 +79,12 @@ impl LastStep {
 
     /// Shows all of the run, under the names that the text has.
     pub fn direction(&self, session: &dyn Session) -> Direction {
-        let mut aids = Aids::default();
+        let mut show = Show::default();
         for Name { node, name } in &self.names {
             if let Some(id) = session.names().iter().position(|known| known == node) {
-                aids.show.names.push((NodeId(id as u16), name.clone()));
+                show.names.push((NodeId(id as u16), name.clone()));
             }
         }
-        Direction::of(&aids, session)
+        Direction::of_show(&show, session)
     }
 }

@@ -7,8 +7,8 @@ use crate::app::state::playing::run::{CurrentRun, Standing};
 use crate::locale::{ErrorMessage, Language};
 use netsplit_draw::LessonStep;
 use netsplit_run::file::FileError;
-use netsplit_run::lesson::{Aids, Bilingual};
-use netsplit_run::puzzle::{Effect, Puzzle, Question};
+use netsplit_run::lesson::Bilingual;
+use netsplit_run::puzzle::{Effect, Question};
 use netsplit_run::{Link, Refusal, Session};
 use netsplit_sim::card::Quorum;
 use netsplit_sim::{EventId, Manner, NodeId};
@@ -30,17 +30,15 @@ pub(crate) struct LessonFile {
     /// Its text, for whoever wants to change it.
     pub text: String,
     lesson: Rc<Lesson>,
-    /// By step.
-    aids: Vec<Aids>,
     pub predictions: Predictions,
 }
 
 impl LessonFile {
     /// Reads the lesson that is at an address.
     pub fn read(address: Address, text: String) -> Result<Rc<LessonFile>, FileError> {
-        let (lesson, aids) = lesson::read_with_aids(&text)?;
+        let lesson = lesson::read(&text)?;
         let predictions = Predictions::of(&address, &lesson);
-        Ok(Rc::new(LessonFile { address, text, lesson: Rc::new(lesson), aids, predictions }))
+        Ok(Rc::new(LessonFile { address, text, lesson: Rc::new(lesson), predictions }))
     }
     /// Reads a lesson that lies nowhere: its address holds all of it.
     pub fn own(text: String) -> Result<Rc<LessonFile>, FileError> {
@@ -54,13 +52,13 @@ impl LessonFile {
     pub fn title(&self) -> &Bilingual {
         &self.lesson.title
     }
-    /// The aids of each step.
-    pub fn aids(&self) -> &[Aids] {
-        &self.aids
+    /// The number of its steps.
+    pub fn step_count(&self) -> usize {
+        self.lesson.steps.len()
     }
     /// Its question about a changed rule, if it is one.
     pub fn question(&self) -> Option<&Question> {
-        Puzzle::of(&self.aids)?.question()
+        self.lesson.puzzle.as_ref()?.question()
     }
 }
 
@@ -129,9 +127,9 @@ pub(crate) enum StepEnd {
 impl LessonState {
     /// Begins a lesson at one of its steps. What comes before is played as it is meant.
     pub fn begin(file: Rc<LessonFile>, place: usize) -> Result<(LessonState, CurrentRun), Refusal> {
-        let (attempt, session) = Attempt::begin_with_aids(file.lesson.clone(), &file.aids, place)?;
+        let (attempt, session) = Attempt::begin(file.lesson.clone(), place)?;
         let mut run = CurrentRun::around(session);
-        let puzzle = Puzzle::of(&file.aids[..=attempt.place()]).cloned();
+        let puzzle = file.lesson.puzzle.as_ref().filter(|_| attempt.is_finished()).cloned();
         let mut state = LessonState {
             puzzle: puzzle.map(|puzzle| PuzzleState::new(puzzle, &file.address)),
             file,
@@ -155,7 +153,7 @@ impl LessonState {
     pub fn resume(&self, run: &mut CurrentRun, link: Link) -> Result<(), ErrorMessage> {
         let resumed = CurrentRun::follow(&Link { scenario: run.session().scenario().clone(), ..link });
         *run = resumed.ok().filter(|it| it.standing == Standing::Verified).ok_or(MOVES_DO_NOT_FIT)?;
-        run.open_on(self.aids().show.picture);
+        run.open_on(self.step().show.picture);
         Ok(())
     }
 
@@ -170,10 +168,6 @@ impl LessonState {
     /// The step.
     pub fn step(&self) -> &Step {
         self.attempt.step()
-    }
-    /// The step's aids.
-    pub fn aids(&self) -> &Aids {
-        &self.file.aids[self.place()]
     }
     /// Whether it is the last step of a lesson. A puzzle that can be solved is finished by its verdict.
     pub fn is_finished(&self) -> bool {
@@ -268,7 +262,7 @@ impl LessonState {
             _ if self.picking.as_ref().is_some_and(|picking| !picking.is_complete()) => Task::Pick,
             _ if self.attempt.is_finished() => Task::Done,
             _ if self.asks_about_change() => Task::Predict,
-            _ if self.aids().rerun.is_some() => Task::Rerun,
+            step if step.rerun.is_some() => Task::Rerun,
             step if step.is_read() => Task::Read,
             step if !step.deeds.is_empty() && !self.attempt.has_acted(run.session()) => Task::Act,
             step if !step.answers.is_empty() && self.guess.is_none() && still => Task::Predict,
@@ -303,7 +297,7 @@ impl LessonState {
         let right = lesson::right(self.step(), run.session());
         let answer = right.iter().position(|right| *right).map(|place| self.answer(place, run));
         self.outcome = self.guess.zip(answer).map(|(guess, answer)| {
-            let why = self.aids().explanations[guess].as_ref().filter(|_| !right[guess]);
+            let why = self.step().answers[guess].explanation.as_ref().filter(|_| !right[guess]);
             Outcome { right: right[guess], answer, explanation: why.map(|why| self.direction.say(why, run.session())) }
         });
         if self.outcome.as_ref().is_some_and(|outcome| outcome.right) {
@@ -318,18 +312,17 @@ impl LessonState {
     /// A step begins: time stands still until somebody has read it.
     fn enter(&mut self, run: &mut CurrentRun) {
         let (step, session) = (self.attempt.step(), run.session());
-        let aids = &self.file.aids[self.attempt.place()];
-        self.direction = Direction::of(aids, session);
+        self.direction = Direction::of(step, session);
         self.text = self.direction.say(&step.text, session);
-        self.caption = aids.caption.as_ref().map(|caption| self.direction.say(caption, session));
-        self.marks = Marks::of(step, aids, session);
+        self.caption = step.caption.as_ref().map(|caption| self.direction.say(caption, session));
+        self.marks = Marks::of(step, session);
         self.latest = session.nodes().iter().map(|node| node.latest).collect();
         self.guess = None;
         // The step after a pick speaks of the worst case, whatever the reader has picked.
-        let pick = self.attempt.place().checked_sub(1).and_then(|before| self.file.aids[before].pick.clone());
+        let pick = self.attempt.place().checked_sub(1).and_then(|before| self.file.lesson.steps[before].pick.clone());
         self.picked = pick.map(|pick| worst_case(Picking::new(pick), self.picked.take(), session));
-        self.picking = self.aids().pick.clone().map(Picking::new);
-        run.open_on(self.aids().show.picture);
+        self.picking = self.step().pick.clone().map(Picking::new);
+        run.open_on(self.step().show.picture);
         let now = run.cursor().time;
         run.breakpoints.wait_for(step, step.until.clone(), now);
         run.set_playing(false);

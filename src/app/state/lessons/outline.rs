@@ -14,7 +14,7 @@ impl LessonOutline {
     /// Takes note of the lesson that is open, if one is.
     pub fn follow(&mut self, open: Option<&LessonState>) {
         if self.0.as_ref().map(|(address, _)| address) != open.map(|open| &open.file.address) {
-            self.0 = open.map(|open| (open.file.address.clone(), outline(open.lesson(), open.file.aids())));
+            self.0 = open.map(|open| (open.file.address.clone(), outline(open.lesson())));
         }
     }
 

@@ -22,7 +22,7 @@ use crate::catalogue::SCRIPT;
 use crate::check::{LARGEST_SETTING, Step, Unplayable};
 use crate::course::Course;
 use crate::lab::LabFile;
-use crate::lesson::{Aids, Lesson, Show, Written};
+use crate::lesson::{Lesson, Show, Written};
 use crate::model::Scenario;
 use crate::notes::Notes;
 use crate::session::Session;
@@ -130,14 +130,6 @@ fn misplaced(text: &str, document: &Spanned<DeTable<'_>>, origins: &[u32], error
 /// # Errors
 /// What is wrong with it, and where.
 pub fn lesson(text: &str) -> Result<Lesson<Written>, FileError> {
-    lesson_with_aids(text).map(|(lesson, _)| lesson)
-}
-
-/// Reads a lesson's file like [`lesson()`], with the aids of each step.
-///
-/// # Errors
-/// What is wrong with it, and where.
-pub fn lesson_with_aids(text: &str) -> Result<(Lesson<Written>, Vec<Aids>), FileError> {
     let text = &mended(text);
     read::lesson(&document(text)?).map_err(|bad| in_file(Kind::Lesson, text, bad))
 }

@@ -157,17 +157,17 @@ fn go_to(note: &Note, previous: Option<Cursor>, session: &mut dyn Session) -> Re
 }
 
 fn at_cursor(note: &Note, before: &Cards, session: &dyn Session) -> Result<PlacedNote, Misplaced> {
-    let Note { step, aids, changes, .. } = note;
-    let mut targets = step.look.iter().chain(aids.wrong.iter().map(|(target, _)| target));
+    let Note { step, changes, .. } = note;
+    let mut targets = step.look.iter().chain(step.wrong.iter().map(|(target, _)| target));
     if targets.any(|target| nodes(target, session).is_empty()) {
         return Err(Misplaced::MarksNobody);
     }
-    let (direction, marks) = (Direction::of(aids, session), Marks::of(step, aids, session));
+    let (direction, marks) = (Direction::of(step, session), Marks::of(step, session));
     Ok(PlacedNote {
         at: session.cursor(),
         text: direction.renamed(&step.text, session),
-        caption: aids.caption.as_ref().map(|caption| direction.renamed(caption, session)),
-        picture: aids.show.picture,
+        caption: step.caption.as_ref().map(|caption| direction.renamed(caption, session)),
+        picture: step.show.picture,
         changes: before.changes(&marks, changes.as_deref(), session),
         direction,
         marks,

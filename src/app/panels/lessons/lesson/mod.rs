@@ -232,7 +232,7 @@ fn forward(app: &App, lesson: &LessonState, run: &CurrentRun, task: Task, langua
         Task::Watch if run.playing() => lead(Icon::Pause, language.of(word::PAUSE_RUN), lesson::go_on),
         Task::Watch => lead(Icon::Play, language.of(word::PLAY_RUN), lesson::go_on),
         Task::Pick => lead(Icon::Target, language.of(word::SHOW_ME), lesson::pick_rest),
-        Task::Rerun => lead(Icon::Restart, language.either(&lesson.aids().rerun.as_ref()?.label), lesson::skip),
+        Task::Rerun => lead(Icon::Restart, language.either(&lesson.step().rerun.as_ref()?.label), lesson::skip),
         Task::Act => {
             lead(Icon::Target, &context_actions::asked(run, lesson.step().deeds.first()?, language), lesson::show_how)
         }

@@ -3,7 +3,7 @@
 use super::{Reader, playable};
 use crate::file::misread::{Misread, Table};
 use crate::file::value::{Fields, Read, Value};
-use crate::lesson::{Aids, Answer, Bilingual, Lesson, Pick, Show, Step, Written};
+use crate::lesson::{Answer, Bilingual, Lesson, Pick, Show, Step, Written};
 use crate::model::Scenario;
 use crate::open::open_unhashed;
 use crate::problem::Problem;
@@ -24,10 +24,7 @@ const RERUN_AT_END: Words = words(
     "最后一步不能有 `rerun`：请再加一步来展示新的运行",
 );
 
-/// An answer, and why it is wrong.
-type Explained = (Answer<Written>, Option<Bilingual>);
-
-pub(in crate::stored::file) fn lesson(document: &Spanned<DeTable<'_>>) -> Read<(Lesson<Written>, Vec<Aids>)> {
+pub(in crate::stored::file) fn lesson(document: &Spanned<DeTable<'_>>) -> Read<Lesson<Written>> {
     let mut top = Fields::document(document);
     let title = top.need("title")?.string()?;
     let about = top.need("about")?.string()?;
@@ -45,29 +42,27 @@ pub(in crate::stored::file) fn lesson(document: &Spanned<DeTable<'_>>) -> Read<(
     let doubts = RefCell::default();
     let reader = Reader { about: protocol, scenario: &scenario, doubts: &doubts };
     let show = show.map(|value| reader.show(value, &Show::default())).transpose()?.unwrap_or_default();
-    let (list, aids) = if is_puzzle {
+    let (steps, puzzle) = if is_puzzle {
         let (puzzle, text, started) = reader.puzzle(&steps)?;
         scenario = started;
-        let (mut list, mut aids) = (Vec::new(), Vec::new());
+        let mut list = Vec::new();
         if let Some(question) = puzzle.question() {
-            list.push(prediction(question.answer));
-            aids.push(Aids { show: show.clone(), explanations: vec![None; Effect::ALL.len()], ..Aids::default() });
+            list.push(Step { show: show.clone(), ..prediction(question.answer) });
         }
-        list.push(only_text(text));
-        aids.push(Aids { show, puzzle: Some(puzzle), ..Aids::default() });
-        (list, aids)
+        list.push(Step { show, ..only_text(text) });
+        (list, Some(puzzle))
     } else {
-        reader.steps(&steps, &show)?
+        (reader.steps(&steps, &show)?, None)
     };
-    let lesson = Lesson {
+    Ok(Lesson {
         title: bilingual(title, title_zh),
         about: bilingual(about, about_zh),
         minutes,
         after: after.unwrap_or_default(),
         scenario,
-        steps: list,
-    };
-    Ok((lesson, aids))
+        steps,
+        puzzle,
+    })
 }
 
 /// The first step of a question. No run can judge its answers, so their conditions are constants.
@@ -75,13 +70,13 @@ fn prediction(right: Effect) -> Step<Written> {
     let mut answers = Vec::new();
     for effect in Effect::ALL {
         let right = Written { text: (effect == right).to_string(), span: 0..0 };
-        answers.push(Answer { text: effect.localise(), right });
+        answers.push(Answer { text: effect.localise(), right, explanation: None });
     }
     Step { answers, ..only_text(told!("Is the protocol still correct?", "协议还正确吗？")) }
 }
 
 pub(super) fn only_text(text: Bilingual) -> Step<Written> {
-    Step { text, look: Vec::new(), diagram: false, deeds: Vec::new(), answers: Vec::new(), until: None, lasts: None }
+    Step { text, caption: None, show: Show::default(), look: Vec::new(), wrong: Vec::new(), diagram: false, table: false, pick: None, deeds: Vec::new(), answers: Vec::new(), until: None, lasts: None, rerun: None }
 }
 
 pub(super) fn bilingual(en: String, zh: Option<String>) -> Bilingual {
@@ -128,29 +123,28 @@ pub(in crate::stored::file) fn show_of(
 }
 
 impl Reader<'_> {
-    fn steps(&self, steps: &Value<'_, '_>, show: &Show) -> Read<(Vec<Step<Written>>, Vec<Aids>)> {
+    fn steps(&self, steps: &Value<'_, '_>, show: &Show) -> Read<Vec<Step<Written>>> {
         let tables = steps.clone().tables()?;
         if tables.is_empty() {
             return steps.bad(Misread::Missing { key: "step", table: Table::Top });
         }
-        let (mut list, mut aids) = (Vec::new(), Vec::<Aids>::new());
+        let mut list = Vec::<Step<Written>>::new();
         for fields in tables {
-            let rerun = aids.iter().rev().find_map(|earlier| earlier.rerun.as_ref());
+            let rerun = list.iter().rev().find_map(|earlier| earlier.rerun.as_ref());
             let reader = Reader { scenario: rerun.map_or(self.scenario, |rerun| &rerun.scenario), ..*self };
-            let (step, its_aids) = reader.step(fields, show)?;
+            let step = reader.step(fields, show)?;
             list.push(step);
-            aids.push(its_aids);
         }
         if list.last().is_some_and(|last| !last.is_read()) {
             return steps.bad(Misread::OpenEnd);
         }
-        if aids.last().is_some_and(|last| last.rerun.is_some()) {
+        if list.last().is_some_and(|last| last.rerun.is_some()) {
             return steps.bad(Problem::Impossible(Impossible::new("rerun", RERUN_AT_END)));
         }
-        Ok((list, aids))
+        Ok(list)
     }
 
-    fn step(&self, mut fields: Fields<'_, '_>, usual: &Show) -> Read<(Step<Written>, Aids)> {
+    fn step(&self, mut fields: Fields<'_, '_>, usual: &Show) -> Read<Step<Written>> {
         let text = text(&mut fields)?;
         let caption = pair(&mut fields, "caption", "caption-zh")?;
         let show = fields.read("show", |value| self.show(value, usual))?.unwrap_or_else(|| usual.clone());
@@ -174,10 +168,10 @@ impl Reader<'_> {
             false => fields.read("until", |value| written(&value))?,
         };
         fields.done()?;
-        let (look, deeds) = (look.unwrap_or_default(), deeds.unwrap_or_default());
-        let (answers, explanations) = answers.into_iter().flatten().unzip();
-        let aids = Aids { explanations, table, pick, show, caption, wrong, rerun, puzzle: None };
-        Ok((Step { text, look, diagram, deeds, answers, until, lasts }, aids))
+        let look = look.unwrap_or_default();
+        let deeds = deeds.unwrap_or_default();
+        let answers = answers.unwrap_or_default();
+        Ok(Step { text, caption, show, look, wrong, diagram, table, pick, deeds, answers, until, lasts, rerun })
     }
 
     fn pick(&self, value: Value<'_, '_>) -> Read<Pick> {
@@ -191,7 +185,7 @@ impl Reader<'_> {
     }
 
     /// A list of answers, or one for each node of a part.
-    fn answers(&self, value: Value<'_, '_>) -> Read<Vec<Explained>> {
+    fn answers(&self, value: Value<'_, '_>) -> Read<Vec<Answer<Written>>> {
         if value.is_list() {
             return value.list()?.into_iter().map(answer).collect();
         }
@@ -204,8 +198,8 @@ impl Reader<'_> {
             let name = format!("{}{number}", part.prefix);
             let right = Written { text: right.text.replace(IT, &name), span: right.span.clone() };
             let named = |why: &Bilingual| Bilingual { en: why.en.replace(IT, &name), zh: why.zh.replace(IT, &name) };
-            let why = why.as_ref().map(named);
-            (Answer { text: bilingual(name, None), right }, why)
+            let explanation = why.as_ref().map(named);
+            Answer { text: bilingual(name, None), right, explanation }
         };
         Ok((1..=names::count(self.scenario, part)).map(one).collect())
     }
@@ -219,12 +213,13 @@ impl Reader<'_> {
     }
 }
 
-fn answer(value: Value<'_, '_>) -> Read<Explained> {
+fn answer(value: Value<'_, '_>) -> Read<Answer<Written>> {
     let mut fields = value.table()?;
-    let answer = Answer { text: text(&mut fields)?, right: written(&fields.need("right")?)? };
-    let why = pair(&mut fields, "why", "why-zh")?;
+    let text = text(&mut fields)?;
+    let right = written(&fields.need("right")?)?;
+    let explanation = pair(&mut fields, "why", "why-zh")?;
     fields.done()?;
-    Ok((answer, why))
+    Ok(Answer { text, right, explanation })
 }
 
 /// A text that may be missing, under one key for each language.

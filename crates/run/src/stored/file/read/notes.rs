@@ -7,7 +7,7 @@ use crate::catalogue;
 use crate::edits::{Edit, undone};
 use crate::file::misread::Misread;
 use crate::file::value::{Fields, Read, Value};
-use crate::lesson::{Aids, Bilingual, Show, Step, Written};
+use crate::lesson::{Bilingual, Show, Step, Written};
 use crate::model::{Prose, Scenario};
 use crate::notes::{LONGEST_ANSWER, LONGEST_NOTE, LONGEST_TITLE, MOST_NOTES, Note, Notes, SearchResult, WithRule};
 use crate::open::open_unhashed;
@@ -137,8 +137,8 @@ impl Reader<'_> {
         let show = unless_outdated(hash.is_some(), fields.read("show", |value| self.show(value, usual)))?;
         let show = show.unwrap_or_else(|| usual.clone());
         fields.done()?;
-        let step = Step { look: look.unwrap_or_default(), until, lasts, ..only_text(text) };
-        Ok(Note { step, aids: Aids { show, caption, wrong, ..Aids::default() }, event, hash, changes })
+        let step = Step { caption, show, look: look.unwrap_or_default(), wrong, until, lasts, ..only_text(text) };
+        Ok(Note { step, event, hash, changes })
     }
 
     /// A note in the run without bugs, with the `original` of a changed script, and with the settings of its `config`.
@@ -163,7 +163,7 @@ impl Reader<'_> {
             return table.bad(*error.problem);
         }
         let mut note = self.note(fields, show)?;
-        note.aids.caption.get_or_insert_with(|| told!("With the rule on", "开启规则"));
+        note.step.caption.get_or_insert_with(|| told!("With the rule on", "开启规则"));
         Ok(WithRule { scenario, note })
     }
 }
