@@ -14,6 +14,13 @@ impl Bilingual {
     pub fn list(names: &[String]) -> Bilingual {
         Bilingual { en: names.join(", "), zh: names.join("、") }
     }
+
+    /// Texts one after the other, with a separator in each language. The Chinese separator may be empty.
+    pub fn joined(parts: &[Bilingual], between: Words) -> Bilingual {
+        let en = Vec::from_iter(parts.iter().map(|part| part.en.as_str())).join(between.en);
+        let zh = Vec::from_iter(parts.iter().map(|part| part.zh.as_str())).join(between.zh);
+        Bilingual { en, zh }
+    }
 }
 
 impl<'a> From<&'a Bilingual> for Bilingual<&'a str> {

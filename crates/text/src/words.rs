@@ -6,13 +6,17 @@ use std::fmt;
 /// At most this much of what was given is repeated in a message.
 const SHOWN: usize = 40;
 
+/// The first `most` characters of a text, and an ellipsis if it has more.
+pub fn shortened(text: &str, most: usize) -> String {
+    match text.char_indices().nth(most) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text.to_owned(),
+    }
+}
+
 /// A text in quotes, cut if it is long.
 pub fn quoted(text: &str) -> String {
-    let mut shown: String = text.chars().take(SHOWN).collect();
-    if shown.len() < text.len() {
-        shown.push('…');
-    }
-    format!("{shown:?}")
+    format!("{:?}", shortened(text, SHOWN))
 }
 
 /// `a, b and c`.

@@ -1,5 +1,6 @@
 //! The parts that an explanation is told in: sentences, labelled details, and lists.
 
+use netsplit_text::words;
 use netsplit_run::Session;
 use netsplit_sim::{Bilingual, EventId, NodeId, told};
 use serde::{Deserialize, Serialize};
@@ -65,19 +66,12 @@ pub(super) fn same(text: impl Into<String>) -> Bilingual {
 
 /// Clauses with semicolons between them.
 pub(super) fn clauses(parts: &[Bilingual]) -> Bilingual {
-    joined(parts, "; ", "；")
+    Bilingual::joined(parts, words("; ", "；"))
 }
 
 /// Items with commas between them.
 pub(super) fn listed(parts: &[Bilingual]) -> Bilingual {
-    joined(parts, ", ", "，")
-}
-
-fn joined(parts: &[Bilingual], en: &str, zh: &str) -> Bilingual {
-    Bilingual {
-        en: parts.iter().map(|part| part.en.as_str()).collect::<Vec<_>>().join(en),
-        zh: parts.iter().map(|part| part.zh.as_str()).collect::<Vec<_>>().join(zh),
-    }
+    Bilingual::joined(parts, words(", ", "，"))
 }
 
 /// A clause with its reason, if one is known.

@@ -1,5 +1,6 @@
 //! Parses a log's text into executions.
 
+use netsplit_text::words::shortened;
 use super::govector::Part;
 use super::graph::{self, Clocked};
 use super::layout::{self, TIMESTAMPED, has_clocks};
@@ -222,7 +223,7 @@ impl Reading<'_> {
             };
             clock::read(written, names, &mut entries).map_err(|why| {
                 let why = if written.is_empty() { "there is nothing".to_owned() } else { why };
-                LogError::Clock { line: at_clock(), found: shortened(written), why }
+                LogError::Clock { line: at_clock(), found: shortened(written, QUOTED), why }
             })?;
             if names.count() > MOST_HOSTS {
                 return Err(LogError::TooMany { line, what: "hosts", most: MOST_HOSTS });
@@ -235,7 +236,7 @@ impl Reading<'_> {
                 Ok(place) => entries[place].1,
                 Err(_) if mentions(written, host) => 0,
                 Err(_) => {
-                    let clock = shortened(written);
+                    let clock = shortened(written, QUOTED);
                     return Err(LogError::NoOwnEntry { line: at_clock(), host: host.to_owned(), clock });
                 }
             };
@@ -260,11 +261,5 @@ fn mentions(clock: &str, host: &str) -> bool {
     clock.contains(&format!("\"{host}\""))
 }
 
-/// Enough of a text to recognise it.
-fn shortened(text: &str) -> String {
-    let mut short: String = text.chars().take(120).collect();
-    if short.len() < text.len() {
-        short.push('…');
-    }
-    short
-}
+/// So many characters of a text are enough to recognise it.
+const QUOTED: usize = 120;

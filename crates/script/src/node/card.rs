@@ -2,6 +2,7 @@
 //!
 //! Texts are data and have colours. Numbers are counters, except inside a list or a map and in a field called `value`.
 
+use netsplit_text::words::shortened;
 use super::{Answer, Deployment, Disk, Letter, Request, ScriptNode};
 use crate::design::NodeKind;
 use crate::value::Value;
@@ -235,10 +236,7 @@ fn is_few_numbers(list: &Value) -> bool {
 }
 
 fn cut(text: &str) -> String {
-    match text.char_indices().nth(LONGEST) {
-        Some((end, _)) => format!("{}…", &text[..end]),
-        None => text.to_owned(),
-    }
+    shortened(text, LONGEST)
 }
 
 fn pairs(value: &Value) -> impl Iterator<Item = (&Value, &Value)> {

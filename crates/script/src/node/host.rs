@@ -1,5 +1,6 @@
 //! A node during one event, as the interpreter sees it.
 
+use netsplit_text::words::shortened;
 use super::protocol::answer;
 use super::timers::Timers;
 use super::{Answer, Deployment, Letter, Line, Script, Timer, list_of, parts};
@@ -165,10 +166,7 @@ impl Host for Here<'_, '_> {
     }
     fn print(&mut self, text: String) {
         match self.printed.len() {
-            ..MOST_PRINTED => self.printed.push(match text.char_indices().nth(LONGEST_PRINT) {
-                Some((end, _)) => format!("{}…", &text[..end]),
-                None => text,
-            }),
+            ..MOST_PRINTED => self.printed.push(shortened(&text, LONGEST_PRINT)),
             MOST_PRINTED => self.printed.push("…".to_owned()),
             _ => {}
         }

@@ -1,5 +1,6 @@
 //! The pieces that cards and messages are made of.
 
+use netsplit_text::words;
 use super::meaning::Meaning;
 use crate::{Bilingual, Localise, NodeId, Span, told};
 use std::fmt::Display;
@@ -122,14 +123,7 @@ impl Item {
 pub fn text(items: &[Item], names: &[String]) -> Bilingual {
     let listed = items.iter().all(|item| matches!(item, Item::Group(_)));
     let texts: Vec<Bilingual> = items.iter().map(|item| item.text(names)).collect();
-    if listed { joined(&texts, ", ", "，") } else { joined(&texts, " ", " ") }
-}
-
-pub(super) fn joined(texts: &[Bilingual], en: &str, zh: &str) -> Bilingual {
-    Bilingual {
-        en: texts.iter().map(|text| text.en.as_str()).collect::<Vec<_>>().join(en),
-        zh: texts.iter().map(|text| text.zh.as_str()).collect::<Vec<_>>().join(zh),
-    }
+    Bilingual::joined(&texts, if listed { words(", ", "，") } else { words(" ", " ") })
 }
 
 /// Data that a protocol stores or decides. Its colour depends on its text alone, so `x=2` in a log and the `2` that a client

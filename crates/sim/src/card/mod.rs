@@ -17,6 +17,7 @@ pub use item::{Item, Value, text};
 pub use meaning::{Topic, term_of, with_term};
 pub use netsplit_text::{Words, words};
 
+use netsplit_text::words;
 use crate::{Bilingual, Localise, NodeId, told};
 use meaning::Meaning;
 
@@ -54,7 +55,7 @@ impl Card {
     /// The card in words. `names` are the nodes' names, by id.
     pub fn text(&self, names: &[String]) -> Bilingual {
         let rows: Vec<Bilingual> = self.rows.iter().map(|row| row.text(names)).collect();
-        item::joined(&rows, "; ", "；")
+        Bilingual::joined(&rows, words("; ", "；"))
     }
 }
 
@@ -178,7 +179,7 @@ impl Content {
     pub fn text(&self, names: &[String]) -> Bilingual {
         let answer = self.agrees.map(|yes| if yes { told!("yes", "同意") } else { told!("no", "拒绝") });
         let items = (!self.items.is_empty()).then(|| text(&self.items, names));
-        item::joined(&answer.into_iter().chain(items).collect::<Vec<_>>(), ", ", "，")
+        Bilingual::joined(&answer.into_iter().chain(items).collect::<Vec<_>>(), words(", ", "，"))
     }
 }
 

@@ -1,7 +1,7 @@
 //! Problems about a drawn diagram.
 
 use super::play::Play;
-use super::wording::{joined, sentences};
+use super::wording::sentences;
 use super::{Answer, Counted, Explanation, Field, Form, Problem, Quantity, Scene};
 use netsplit_analysis::drawing::{Drawing, DrawnArrow, DrawnEvent, EventEffect};
 use netsplit_protocols::DiagramKind;
@@ -81,7 +81,7 @@ impl Drawn {
                 });
             }
             if !events.is_empty() {
-                let events = joined(&events, words(", ", "，"));
+                let events = Bilingual::joined(&events, words(", ", "，"));
                 lines.push(told!([events], "{lane}: {events}.", "{lane}：{events}。"));
             }
         }

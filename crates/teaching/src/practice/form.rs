@@ -1,6 +1,6 @@
 //! How a problem is answered: by picking among choices, or by filling in fields.
 
-use super::wording::{NONE, joined};
+use super::wording::NONE;
 use netsplit_run::drawing::Position;
 use netsplit_sim::NodeId;
 use netsplit_text::{Bilingual, Localise, told, words};
@@ -195,6 +195,6 @@ impl Form {
             Form::Choices(..) => words(", ", "、"),
             Form::Fields(_) => words("; ", "；"),
         };
-        if parts.is_empty() { NONE.localise() } else { joined(&parts, between) }
+        if parts.is_empty() { NONE.localise() } else { Bilingual::joined(&parts, between) }
     }
 }

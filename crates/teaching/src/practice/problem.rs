@@ -1,7 +1,6 @@
 //! One problem: what is given, what is asked, the right answers, and the run that shows why.
 
 use super::form::{Answer, Form, Picks};
-use super::wording::joined;
 use crate::lesson::marks::Marks;
 use crate::lesson::notes::PlacedNote;
 use crate::lesson::{Direction, Show};
@@ -73,7 +72,7 @@ impl Problem {
 
     /// All right answers in words, for a key.
     pub fn write_right(&self) -> Bilingual {
-        joined(&Vec::from_iter(self.right.iter().map(|answer| self.form.write(answer))), words("; or ", "；或 "))
+        Bilingual::joined(&Vec::from_iter(self.right.iter().map(|answer| self.form.write(answer))), words("; or ", "；或 "))
     }
 
     /// Why an answer that fits the form is wrong, or right.

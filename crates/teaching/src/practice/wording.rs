@@ -5,16 +5,9 @@ use netsplit_text::{Bilingual, Localise, Words, told, words};
 /// What is said of a set without members.
 pub(super) const NONE: Words = words("none", "没有");
 
-/// Texts one after the other.
-pub(super) fn joined(parts: &[Bilingual], between: Words) -> Bilingual {
-    let en = Vec::from_iter(parts.iter().map(|part| part.en.as_str())).join(between.en);
-    let zh = Vec::from_iter(parts.iter().map(|part| part.zh.as_str())).join(between.zh);
-    Bilingual { en, zh }
-}
-
 /// Whole sentences one after the other.
 pub(super) fn sentences(all: &[Bilingual]) -> Bilingual {
-    joined(all, words(" ", ""))
+    Bilingual::joined(all, words(" ", ""))
 }
 
 /// `n1, n2 and n4`, or `none`. The names are the same in both languages.

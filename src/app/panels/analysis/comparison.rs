@@ -1,5 +1,6 @@
 //! Compares two branches: their space-time diagrams, one above the other, and a list of differences.
 
+use netsplit_text::words::shortened;
 use super::compared_requests::{self, letter};
 use crate::app::actions::analysis::compare;
 use crate::app::actions::playing::run;
@@ -358,8 +359,5 @@ fn short(value: Option<&Value>) -> String {
     const MOST: usize = 80;
     let Some(value) = value else { return "–".to_owned() };
     let text = plain(value).unwrap_or_else(|| describe::brief(value));
-    match text.char_indices().nth(MOST) {
-        Some((end, _)) => format!("{}…", &text[..end]),
-        None => text,
-    }
+    shortened(&text, MOST)
 }

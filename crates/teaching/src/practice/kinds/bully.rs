@@ -5,7 +5,7 @@
 use super::numbered_nodes::{any_of, first_mistake, id, listed, name};
 use crate::practice::draw::Draw;
 use crate::practice::play::Play;
-use crate::practice::wording::{joined, sentences};
+use crate::practice::wording::sentences;
 use crate::practice::{Answer, Counted, Explanation, Field, Form, Kind, Problem, Quantity, Scene};
 use netsplit_protocols::picture::PictureKind;
 use netsplit_sim::{Span, Time};
@@ -186,7 +186,7 @@ fn why_elects(it: &Instance, electors: &[usize], mistake: Option<usize>) -> Bili
 fn why_answers(it: &Instance, sent: &Sent, electors: &[usize], answer: &Answer) -> Bilingual {
     let got = |node: usize| sent.0.iter().filter(|it| (it.0, it.2) == (ANSWER, node)).count();
     let one = |node: &usize| told!("{} gets {}", "{} 收到 {} 条", name(*node), got(*node));
-    let each = joined(&Vec::from_iter(electors.iter().map(one)), words(", ", "，"));
+    let each = Bilingual::joined(&Vec::from_iter(electors.iter().map(one)), words(", ", "，"));
     let all = told!(
         [each],
         "Each node that holds an election gets an `Answer` from every higher node that is up: {each}.",

@@ -3,7 +3,6 @@
 use super::sketch::Sketch;
 use crate::practice::draw::Draw;
 use crate::practice::drawn::{Drawn, written};
-use crate::practice::wording::joined;
 use crate::practice::{Answer, Choice, Explanation, Form, Kind, Picks, Problem, Scene, Spot};
 use netsplit_analysis::drawing::{DrawnEvent, DrawnOrder};
 use netsplit_text::{Bilingual, told, words};
@@ -116,7 +115,7 @@ fn sentence(drawn: &Drawn, order: &DrawnOrder<'_>) -> Bilingual {
         );
     }
     let chain = Vec::from_iter(order.chain.iter().filter_map(|at| Some(drawn.label(drawn.drawing.event(*at)?))));
-    let chain = joined(&chain, words(" → ", " → "));
+    let chain = Bilingual::joined(&chain, words(" → ", " → "));
     told!([chain], "{a} happened before {b}, through the chain {chain}.", "{a} 先于 {b} 发生，因为有一条链 {chain}。")
 }
 

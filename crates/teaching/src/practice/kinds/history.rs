@@ -3,7 +3,7 @@
 use crate::practice::Scene;
 use crate::practice::draw::Draw;
 use crate::practice::play::Play;
-use crate::practice::wording::{joined, sentences};
+use crate::practice::wording::sentences;
 use netsplit_histories::kv::{Input, Key, Output};
 use netsplit_histories::verdict::{Budget, Level, Verdict};
 use netsplit_histories::{Operation, causal::StoreOperation, store};
@@ -120,7 +120,7 @@ pub(super) fn in_words(bars: &[Bar]) -> Bilingual {
 /// The operations at these places, with arrows between them.
 pub(super) fn chain(bars: &[Bar], places: &[usize]) -> Bilingual {
     let names = Vec::from_iter(places.iter().map(|place| bars[*place].name()));
-    joined(&names, words(" → ", " → "))
+    Bilingual::joined(&names, words(" → ", " → "))
 }
 
 /// Each client uses one server, which answers at once and copies writes to the others. So one server alone is linearizable, and

@@ -3,7 +3,6 @@
 use super::numbered_nodes::{id, listed, name, shuffled};
 use crate::practice::draw::Draw;
 use crate::practice::play::Play;
-use crate::practice::wording::joined;
 use crate::practice::{Answer, Choice, Explanation, Form, Kind, Picks, Problem, Scene, Size};
 use netsplit_protocols::picture::PictureKind;
 use netsplit_sim::{Span, Time};
@@ -144,7 +143,7 @@ fn pose(it: &Instance) -> Option<Problem> {
         None => told!("{} has accepted nothing", "{} 没有接受过值", name(*server)),
     };
     let promisers = Vec::from_iter((0..count).filter(|server| it.promisers.contains(server)));
-    let reports = joined(&Vec::from_iter(promisers.iter().map(report)), words("; ", "；"));
+    let reports = Bilingual::joined(&Vec::from_iter(promisers.iter().map(report)), words("; ", "；"));
     let promisers = listed(&promisers);
     let (it, scene) = (it.clone(), Scene { look: vec![id(it.promisers[0])], ..play.scene(PictureKind::Phases) });
     Some(Problem {
@@ -173,7 +172,7 @@ fn in_words(it: &Instance) -> Bilingual {
         Some(it) => told!("{}: [[{}]] in ballot {}", "{0}：提案 {2} 的 [[{1}]]", name(server), it.value, it.ballot()),
         None => told!("{}: nothing", "{}：无", name(server)),
     };
-    let all = joined(&Vec::from_iter(it.accepted.iter().enumerate().map(one)), words("; ", "；"));
+    let all = Bilingual::joined(&Vec::from_iter(it.accepted.iter().enumerate().map(one)), words("; ", "；"));
     told!([all], "What each has accepted last: {all}.", "各自最近接受的值：{all}。")
 }
 

@@ -2,7 +2,6 @@
 
 use super::history::{self, Action, Bar, Servers, bars_only, chain, judge};
 use crate::practice::draw::Draw;
-use crate::practice::wording::joined;
 use crate::practice::{Answer, Choice, Explanation, Form, Kind, Picks, Problem, Scene, Size};
 use netsplit_histories::verdict::{Level, Verdict};
 use netsplit_sim::{NodeId, Span, Time};
@@ -195,7 +194,7 @@ fn impossible(instance: &Instance, value: &str) -> Option<(Bilingual, Vec<usize>
     }
     let orders = match orders.is_empty() {
         true => told!("all reads must agree on the order of the appends", "所有读取看到的追加顺序必须相同"),
-        false => joined(&orders, words(", and ", "，而且")),
+        false => Bilingual::joined(&orders, words(", and ", "，而且")),
     };
     Some((
         told!(

@@ -4,7 +4,6 @@ use super::numbered_nodes::{id, name};
 use crate::practice::Scene;
 use crate::practice::draw::Draw;
 use crate::practice::play::Play;
-use crate::practice::wording::joined;
 use netsplit_protocols::picture::PictureKind;
 use netsplit_sim::{Intervention, Span, Time};
 use netsplit_text::{Bilingual, told, words};
@@ -69,7 +68,7 @@ impl Logs {
 
     pub fn in_words(&self) -> Bilingual {
         let log = |(server, log): (usize, &Vec<u64>)| told!("{}: {}", "{}：{}", name(server), written(log));
-        let all = joined(&Vec::from_iter(self.0.iter().enumerate().map(log)), words("; ", "；"));
+        let all = Bilingual::joined(&Vec::from_iter(self.0.iter().enumerate().map(log)), words("; ", "；"));
         told!([all], "The terms of the entries, from index 1 on: {all}.", "各条目的任期（从索引 1 起）：{all}。")
     }
 

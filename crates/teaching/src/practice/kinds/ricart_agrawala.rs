@@ -5,7 +5,7 @@
 use super::numbered_nodes::{any_of, first_mistake, id, listed, name, shuffled};
 use crate::practice::draw::Draw;
 use crate::practice::play::Play;
-use crate::practice::wording::{joined, sentences};
+use crate::practice::wording::sentences;
 use crate::practice::{Answer, Choice, Explanation, Form, Kind, Picks, Problem, Scene, Size};
 use netsplit_protocols::picture::PictureKind;
 use netsplit_run::Tree;
@@ -160,7 +160,7 @@ fn given(it: &Instance, queue: &Queue) -> Option<Bilingual> {
     let request = |(node, _): &(usize, _)| {
         Some(told!("{} asks with timestamp {}", "{} 以时间戳 {} 请求进入", name(*node), queue.stamps[*node]?))
     };
-    let requests = joined(&it.askers.iter().map(request).collect::<Option<Vec<_>>>()?, words(", then ", "，然后 "));
+    let requests = Bilingual::joined(&it.askers.iter().map(request).collect::<Option<Vec<_>>>()?, words(", then ", "，然后 "));
     Some(told!(
         [inside, requests],
         "{} nodes use Ricart-Agrawala. {inside} in the critical section. {requests}. All requests arrive before anybody leaves. \

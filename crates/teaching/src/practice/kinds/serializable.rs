@@ -3,7 +3,6 @@
 use super::history::BUDGET;
 use crate::practice::draw::Draw;
 use crate::practice::play::Play;
-use crate::practice::wording::joined;
 use crate::practice::{Answer, Choice, Explanation, Form, Kind, Picks, Problem, Scene};
 use netsplit_histories::transactions::register::Micro;
 use netsplit_histories::transactions::{self, Isolation, Report, Status, Transaction};
@@ -192,7 +191,7 @@ fn pose(Instance { steps }: &Instance) -> Option<Problem> {
                 let conflict = changed_read(&steps, &values, orders[place])?.conflict;
                 conflicts.extend(Some(conflict).filter(|it| !conflicts.contains(it)));
             }
-            let all = joined(&conflicts, words("; ", "；"));
+            let all = Bilingual::joined(&conflicts, words("; ", "；"));
             Some(match orders.get(key) {
                 Some(order) => {
                     let (scene, order) = (play(&serial(&steps, order), count)?.0, in_words(order));

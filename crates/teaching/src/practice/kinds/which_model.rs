@@ -2,7 +2,6 @@
 
 use super::history::{self, Action, BUDGET, Bar, Servers, bars_only, chain, judge};
 use crate::practice::draw::Draw;
-use crate::practice::wording::joined;
 use crate::practice::{Answer, Choice, Explanation, Form, Kind, Picks, Problem, Size};
 use netsplit_histories::causal::judge_convergence;
 use netsplit_histories::kv::Key;
@@ -160,7 +159,7 @@ fn refuted(bars: &[Bar], level: Level, why: &Refutation) -> Option<Bilingual> {
     }
     // A cycle through two writes would hide the reads that order them.
     if why.cycle.is_empty() || why.cycle.iter().any(|edge| edge.because == Because::WrittenAfter) {
-        let all = joined(&Vec::from_iter(why.minimal.iter().map(|place| bars[*place].name())), words(", ", "、"));
+        let all = Bilingual::joined(&Vec::from_iter(why.minimal.iter().map(|place| bars[*place].name())), words(", ", "、"));
         let kept = match level {
             Level::Linearizable => told!("real time", "真实时间的先后"),
             Level::Sequential => told!("each client's order", "各客户端自己的顺序"),
