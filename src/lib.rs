@@ -3,4 +3,4 @@
 #[cfg(feature = "api")]
 pub mod api;
 
-pub use netsplit_page::{app, worker};
+pub use netsplit_page::{app, canvas, worker};

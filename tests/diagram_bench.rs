@@ -4,6 +4,7 @@
 //! build: `cargo xtask bench diagram`.
 #![cfg(target_arch = "wasm32")]
 
+use netsplit::canvas;
 use netsplit_draw::{Asked, Glance, Now, Palette, SpaceTimeView, Surface, Thing};
 use netsplit_run::{Session, catalogue, file, open};
 use netsplit_sim::{EventId, Time};
@@ -45,7 +46,8 @@ fn canvas() -> Surface {
     let style = format!("display: block; width: {}px; height: {}px", SIZE.0, SIZE.1);
     canvas.set_attribute("style", &style).expect("a style");
     page.body().expect("a body").append_child(&canvas).expect("it can be shown");
-    Surface::new(canvas).expect("a 2D context")
+    canvas::measure_texts();
+    canvas::surface(canvas).expect("a 2D context")
 }
 
 fn clock() -> f64 {
@@ -76,7 +78,7 @@ impl Bench {
         view.layout(f64::from(SIZE.0), f64::from(SIZE.1), &*session);
         let mut now = Now::default();
         now.look(&*session);
-        Bench { session, view, surface: canvas(), palette: Palette::read(), now, frames: 0 }
+        Bench { session, view, surface: canvas(), palette: canvas::palette(), now, frames: 0 }
     }
 
     /// One frame: how long it takes to know what is to be seen, and to paint it, in milliseconds.

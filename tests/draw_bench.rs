@@ -4,6 +4,7 @@
 //!     WASM_BINDGEN_TEST_TIMEOUT=120 wasm-pack test --headless --chrome --release -- --test draw_bench -- --include-ignored --nocapture
 #![cfg(target_arch = "wasm32")]
 
+use netsplit::canvas::{self, OnCanvas};
 use netsplit_draw::{Asked, ClusterView, Glance, Now, Palette, SpaceTimeView, Surface, TimelineView};
 use netsplit_run::{Session, catalogue, file, open};
 use netsplit_sim::{Span, Time};
@@ -44,7 +45,8 @@ fn canvas(width: u32, height: u32) -> Surface {
     let style = format!("display: block; width: {width}px; height: {height}px");
     canvas.set_attribute("style", &style).expect("a style");
     page.body().expect("a body").append_child(&canvas).expect("it can be shown");
-    Surface::new(canvas).expect("a 2D context")
+    canvas::measure_texts();
+    canvas::surface(canvas).expect("a 2D context")
 }
 
 struct Views {
@@ -61,7 +63,7 @@ impl Views {
             cluster: (ClusterView::new(), canvas(840, 480)),
             spacetime: (SpaceTimeView::new(), canvas(840, 290)),
             timeline: (TimelineView::new(), canvas(1000, 40)),
-            palette: Palette::read(),
+            palette: canvas::palette(),
             now: Now::default(),
         };
         views.cluster.0.layout(840.0, 480.0, session);

@@ -27,6 +27,7 @@ pub fn start() {
         return; // This is the worker's copy of the program.
     }
     panic_report::watch();
+    crate::canvas::measure_texts();
     visit::load_scenarios();
     open();
 }

@@ -1,6 +1,7 @@
 //! In a browser: a session, links, and the models behind the drawings do what they do natively.
 
-use netsplit_draw::{Asked, ClusterView, Glance, Palette, SpaceTimeView, Surface, Thing, TimelineView};
+use netsplit::canvas;
+use netsplit_draw::{Asked, ClusterView, Glance, SpaceTimeView, Thing, TimelineView};
 use netsplit_run::branches::Branches;
 use netsplit_run::{Link, Progress, Session, Verdict, View, gallery, link, open, open_link};
 use netsplit_sim::{Intervention, NodeId, Prominence, Span, Time};
@@ -90,8 +91,8 @@ fn a_link_holds_the_run() {
 fn drawings_show_what_is_there() {
     let mut session = calm();
     session.advance(SECOND, u32::MAX);
-    let surface = Surface::new(canvas()).expect("a canvas");
-    let palette = Palette::read();
+    let surface = canvas::surface(canvas()).expect("a canvas");
+    let palette = canvas::palette();
     let mut now = netsplit_draw::Now::default();
     now.look(&*session);
     let asked = Asked::default();

@@ -14,8 +14,7 @@ use netsplit_run::model::Scenario;
 use netsplit_run::open::open_unhashed;
 use netsplit_run::session::{Progress, Session};
 use netsplit_sim::Span;
-use netsplit_text::cell;
-use netsplit_text::{Bilingual, Localise, told};
+use netsplit_text::{Bilingual, Localise, csv, told};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -300,7 +299,7 @@ impl Variation {
         for (name, value, figure, numbers) in self.each() {
             let unit = figure.unit();
             let plain = |number: Option<u64>| number.map_or_else(String::new, |number| unit.plain(number));
-            let heads = [cell(name), cell(&self.plan.key), cell(value), figure.name().into()];
+            let heads = [csv::cell(name), csv::cell(&self.plan.key), csv::cell(value), figure.name().into()];
             let count = numbers.count().to_string();
             let rest = [numbers.mean(), numbers.min(), numbers.percentile(500), numbers.percentile(950), numbers.max()];
             text.push_str(&format!("{},{},{count},{}\n", heads.join(","), unit.name(), rest.map(plain).join(",")));

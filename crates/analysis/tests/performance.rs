@@ -213,5 +213,4 @@ fn reports_say_the_numbers() {
     assert_eq!(json["node"]["p3"]["share-up"], 1_000_000);
     let text = report::text(&performance, session.names());
     assert!(text.contains("9 of 9 in time (100%); 9 answers per second"), "{text}");
-    assert_eq!(netsplit_text::cell("a,\"b\""), "\"a,\"\"b\"\"\"");
 }

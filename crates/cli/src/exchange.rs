@@ -6,7 +6,7 @@ use crate::io_error::describe;
 use crate::{CommandError, ExitStatus, input, input_files, log_file, mended, output_file, play, remark};
 use netsplit_analysis::Conclusion;
 use netsplit_exchange::shiviz::{self, Event, Execution, Log, LogError};
-use netsplit_exchange::{ExportFormat, Extent, RecordedTest, Replay, export_to};
+use netsplit_exchange::{ExportFormat, Extent, RecordedTest, Replay};
 use netsplit_run::Session;
 use netsplit_sim::EventId;
 use netsplit_text::Localise;
@@ -36,9 +36,11 @@ const LONGEST_LOG: u64 = 1 << 30;
 
 /// Plays a run to its end and writes it in another format.
 pub fn export(how: &ExportArgs, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
-    if how.bodies && matches!(how.to, ExportFormat::Itf | ExportFormat::Svg | ExportFormat::History | ExportFormat::Edn)
-    {
-        return Err(InputError::Unknown("--bodies is for jsonl, mermaid, perfetto and shiviz".to_owned()).into());
+    if how.bodies && !how.to.has_bodies() {
+        let mut names: Vec<_> = ExportFormat::ALL.iter().filter(|it| it.has_bodies()).map(|it| it.name()).collect();
+        names.sort_unstable();
+        let last = names.pop().unwrap_or_default();
+        return Err(InputError::Unknown(format!("--bodies is for {} and {last}", names.join(", "))).into());
     }
     let (mut session, verdict) = played(how)?;
     let wanted = how.events.clone().unwrap_or(0..u32::MAX);
@@ -49,8 +51,9 @@ pub fn export(how: &ExportArgs, out: &mut impl Write) -> Result<ExitStatus, Comm
         return Err(input::InputError::Unknown(why).into());
     }
     let extent = Extent { has_bodies: how.bodies, most_bytes: usize::MAX };
-    let mut write =
-        |out: &mut dyn Write| export_to(&mut *session, how.to, wanted.clone(), extent, verdict.clone(), out);
+    let mut write = |out: &mut dyn Write| {
+        netsplit_exchange::export(&mut *session, how.to, wanted.clone(), extent, verdict.clone(), out)
+    };
     let events = match &how.output {
         None => write(out)?,
         Some(path) => output_file::write_with(path, write)?,
@@ -69,7 +72,7 @@ pub fn export(how: &ExportArgs, out: &mut impl Write) -> Result<ExitStatus, Comm
 /// The run or the log to export, at its end. A run with other code than its own comes with its verdict.
 fn played(how: &ExportArgs) -> Result<(Box<dyn Session>, Option<Conclusion>), CommandError> {
     if log_file::is_log(&how.run) {
-        if matches!(how.to, ExportFormat::History | ExportFormat::Edn) {
+        if how.to.is_history() {
             return Err(refusal(&how.run, log_file::NO_HISTORY));
         }
         let options = [
@@ -134,7 +137,7 @@ fn read(log: &str) -> Result<String, BadLog> {
     if bytes.len() as u64 > LONGEST_LOG {
         return Err(BadLog::TooLong(log.to_owned(), LONGEST_LOG));
     }
-    Ok(netsplit_text::text(bytes))
+    Ok(input_files::text(&bytes))
 }
 
 fn summary(execution: &Execution) -> Value {

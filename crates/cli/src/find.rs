@@ -1,7 +1,6 @@
 //! `netsplit find`: lists the moments of a run at which a condition matches.
 
 use crate::args::FindArgs;
-use crate::input::{Input, InputError};
 use crate::play::to_the_end;
 use crate::{CommandError, ExitStatus, input, remark};
 use netsplit_analysis::find::{Lexicon, Match, Pattern, Query, matches, pattern};
@@ -14,29 +13,17 @@ use std::io::Write;
 
 /// Plays a run to its end and tells where a condition or a pattern is found.
 pub fn find(how: &FindArgs, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
-    let (mut input, condition) = run_and_condition(how)?;
+    let mut input = input::read_until(&how.run, how.until)?;
     input.reseed(how.seed);
     input.add_bugs(&how.bug);
     let mut session = input.start()?;
     to_the_end(&mut *session, how.until.unwrap_or_else(|| input.end()));
-    let found = match (condition, how.pattern) {
+    let found = match (how.condition.as_deref(), how.pattern) {
         (_, Some(pattern)) => patterns(how, pattern, &*session, out)?,
         (Some(condition), None) => conditions(condition, how.json, &mut *session, out)?,
         (None, None) => 0,
     };
     Ok(if found > 0 { ExitStatus::Well } else { ExitStatus::Violated })
-}
-
-/// Reads the run. It may also follow the condition, as earlier releases' help had it.
-fn run_and_condition(how: &FindArgs) -> Result<(Input, Option<&str>), InputError> {
-    match (input::read_until(&how.run, how.until), how.condition.as_deref()) {
-        (Err(unknown @ InputError::Unknown(_)), Some(second)) => match input::read_until(second, how.until) {
-            Ok(input) => Ok((input, Some(&how.run))),
-            Err(error @ InputError::File(..)) => Err(error),
-            Err(_) => Err(unknown),
-        },
-        (read, condition) => Ok((read?, condition)),
-    }
 }
 
 /// Tells every event that a condition matches, and how many there are.

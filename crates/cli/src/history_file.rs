@@ -1,7 +1,7 @@
 //! Finds and opens the file of a history.
 
 use crate::io_error::describe;
-use crate::log_file;
+use crate::{input_files, log_file};
 use flate2::bufread::MultiGzDecoder;
 use std::io::{BufRead, BufReader, Read};
 use std::path::{Path, PathBuf};
@@ -22,10 +22,9 @@ pub fn open(file: &str) -> Result<BufReader<Box<dyn Read>>, String> {
         _ => Box::new(std::fs::File::open(history_file(Path::new(file))?).map_err(|error| describe(&error))?),
     };
     let mut from = BufReader::with_capacity(BUFFER, from);
-    if from.fill_buf().map_err(|error| describe(&error))?.starts_with(&GZIP) {
-        return Ok(BufReader::with_capacity(BUFFER, Box::new(MultiGzDecoder::new(from))));
-    }
-    Ok(from)
+    let is_packed = from.fill_buf().map_err(|error| describe(&error))?.starts_with(&GZIP);
+    let unpacked: Box<dyn Read> = if is_packed { Box::new(MultiGzDecoder::new(from)) } else { Box::new(from) };
+    Ok(BufReader::with_capacity(BUFFER, Box::new(input_files::as_utf8(unpacked))))
 }
 
 /// The file itself, or the history in a run's folder.

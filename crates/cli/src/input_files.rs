@@ -1,5 +1,7 @@
 //! The files that this command has read. [`crate::output_file`] overwrites none of them, however its path is spelt.
 
+use encoding_rs::UTF_8;
+use encoding_rs_io::DecodeReaderBytesBuilder;
 use same_file::Handle;
 use std::fs::File;
 use std::io::{self, StdinLock};
@@ -57,4 +59,14 @@ pub fn name_of(path: &Path) -> Option<String> {
     }
     let is_stdin = inputs.has_stdin && Handle::stdin().is_ok_and(|stdin| stdin == file);
     is_stdin.then(|| "the file behind standard input".to_owned())
+}
+
+/// A file's text: UTF-8, or what its byte-order mark says. Other bytes become U+FFFD, as in a browser.
+pub fn text(bytes: &[u8]) -> String {
+    UTF_8.decode(bytes).0.into_owned()
+}
+
+/// The same piece by piece, but bytes that are not UTF-8 stay as they are, so that the caller can say where they stand.
+pub fn as_utf8<R: std::io::Read>(from: R) -> impl std::io::Read + use<R> {
+    DecodeReaderBytesBuilder::new().utf8_passthru(true).strip_bom(true).build(from)
 }

@@ -19,7 +19,7 @@ pub fn is_javascript(path: &Path, bytes: &[u8]) -> bool {
 /// The program of a main file.
 pub fn bundle(main: &Path, source: Vec<u8>) -> Result<Vec<u8>, String> {
     let name = main.file_name().unwrap_or_default().to_string_lossy();
-    javascript::bundle(&name, netsplit_text::text(source), |other| import(main, other)).map_err(|why| why.en)
+    javascript::bundle(&name, input_files::text(&source), |other| import(main, other)).map_err(|why| why.en)
 }
 
 /// The text of a file that a main file loads. It must lie below its folder or the current one: a stranger's node must not get
@@ -33,7 +33,7 @@ fn import(main: &Path, name: &str) -> Option<String> {
     }
     let mut bytes = Vec::new();
     input_files::open(&path).and_then(|file| file.take(MOST_BYTES).read_to_end(&mut bytes)).ok()?;
-    Some(netsplit_text::text(bytes))
+    Some(input_files::text(&bytes))
 }
 
 /// Loads QuickJS from the site, unless that is done.

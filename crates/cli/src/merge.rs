@@ -3,6 +3,7 @@
 use crate::args::{HuntArgs, Part};
 use crate::hunt_summary::{Summary, tell};
 use crate::input::{self, InputError};
+use crate::input_files;
 use crate::{CommandError, ExitStatus, find_file, remark};
 use netsplit_run::link::decode;
 use netsplit_run::program;
@@ -65,7 +66,7 @@ impl Merged {
     fn read(&mut self, file: &str) -> Result<(), CommandError> {
         crate::input_files::add(Path::new(file));
         let bytes = std::fs::read(file).map_err(|error| InputError::Unreadable(file.to_owned(), error))?;
-        let text = netsplit_text::text(bytes);
+        let text = input_files::text(&bytes);
         let mut open = Vec::new();
         let mut ended = false;
         for (number, line) in (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty()) {

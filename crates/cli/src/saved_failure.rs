@@ -58,7 +58,7 @@ fn has(path: &Path, bytes: &[u8]) -> bool {
 fn holds(path: &Path) -> Option<bool> {
     let name = path.to_str()?;
     if log_file::is_log(name) {
-        let log = shiviz::read_log(&netsplit_text::text(fs::read(path).ok()?), None, None).ok()?;
+        let log = shiviz::read_log(&input_files::text(&fs::read(path).ok()?), None, None).ok()?;
         return Some(RecordedTest::of(log.executions.first()?)?.holds == Some(true));
     }
     let input = input::read_with_own_code(name).ok()?;

@@ -2,6 +2,7 @@
 //! `COLUMNS` asks for them.
 
 use anstream::{AutoStream, ColorChoice};
+use anstyle::{AnsiColor, Reset};
 use netsplit_text::Printed;
 use std::io::{self, BufWriter, ErrorKind, Write};
 use std::sync::LazyLock;
@@ -9,9 +10,12 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 /// Nothing fits into fewer columns.
 const NARROWEST: usize = 40;
-const RESET: &str = "\x1b[0m";
+const ESCAPE: u8 = 0x1b;
 
 static HAS_COLOUR: LazyLock<bool> = LazyLock::new(|| AutoStream::choice(&io::stdout()) != ColorChoice::Never);
+/// The escape sequences that the command itself writes.
+static OWN_ESCAPES: LazyLock<Vec<String>> =
+    LazyLock::new(|| Style::ALL.iter().map(|style| style.ansi().to_string()).chain([Reset.to_string()]).collect());
 static IS_CLOSED: AtomicBool = AtomicBool::new(false);
 
 /// How a text stands out. Colour is never the only sign.
@@ -28,14 +32,14 @@ pub enum Style {
 impl Style {
     const ALL: [Style; 6] = [Style::Strong, Style::Faint, Style::Good, Style::Bad, Style::Doubtful, Style::Noted];
 
-    fn escape(self) -> &'static str {
+    fn ansi(self) -> anstyle::Style {
         match self {
-            Style::Strong => "\x1b[1m",
-            Style::Faint => "\x1b[2m",
-            Style::Good => "\x1b[32m",
-            Style::Bad => "\x1b[31m",
-            Style::Doubtful => "\x1b[33m",
-            Style::Noted => "\x1b[36m",
+            Style::Strong => anstyle::Style::new().bold(),
+            Style::Faint => anstyle::Style::new().dimmed(),
+            Style::Good => AnsiColor::Green.on_default(),
+            Style::Bad => AnsiColor::Red.on_default(),
+            Style::Doubtful => AnsiColor::Yellow.on_default(),
+            Style::Noted => AnsiColor::Cyan.on_default(),
         }
     }
 
@@ -50,7 +54,7 @@ impl Style {
 
     /// The text in this style, if standard output has colours.
     pub fn paint(self, text: &str) -> String {
-        if *HAS_COLOUR && !text.is_empty() { format!("{}{text}{RESET}", self.escape()) } else { text.to_owned() }
+        if *HAS_COLOUR && !text.is_empty() { format!("{}{text}{Reset}", self.ansi()) } else { text.to_owned() }
     }
 }
 
@@ -116,8 +120,8 @@ struct Output<W>(W);
 
 impl<W: Write> Write for Output<W> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        for piece in bytes.chunk_by(|_, next| *next != RESET.as_bytes()[0]) {
-            let mut escapes = Style::ALL.map(Style::escape).into_iter().chain([RESET]);
+        for piece in bytes.chunk_by(|_, next| *next != ESCAPE) {
+            let mut escapes = OWN_ESCAPES.iter().map(String::as_str);
             let own = escapes.find(|escape| *HAS_COLOUR && piece.starts_with(escape.as_bytes())).unwrap_or_default();
             self.0.write_all(own.as_bytes())?;
             Printed(&mut self.0).write_all(&piece[own.len()..])?;

@@ -14,6 +14,7 @@ const STEP: f64 = 28.0;
 pub struct Wanted {
     /// Where its middle should be.
     pub middle: f64,
+    /// Its height.
     pub height: f64,
 }
 

@@ -93,7 +93,9 @@ impl Point {
 /// An upright rectangle.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
 pub struct Rect {
+    /// Its centre.
     pub middle: Point,
+    /// Its width and height.
     pub size: Point,
 }
 
@@ -131,10 +133,12 @@ impl Rect {
         let (apart, reach) = (self.middle.minus(other.middle), self.size.plus(other.size).times(0.5));
         point(apart.x.abs() - reach.x, apart.y.abs() - reach.y)
     }
+    /// Whether they share more than an edge.
     pub fn overlaps(self, other: Rect) -> bool {
         let gap = self.gap(other);
         gap.x < -0.01 && gap.y < -0.01
     }
+    /// Whether a point is inside it, and not on its edge.
     pub fn contains(self, at: Point) -> bool {
         self.overlaps(Rect { middle: at, size: Point::default() })
     }

@@ -5,10 +5,12 @@ use netsplit_sim::card::{Item, Value};
 use netsplit_teaching::lesson::notes::{PlacedNote, RowChange};
 use netsplit_teaching::lesson::{Piece, pieces};
 
+/// A step of a lesson or a note, with the messages and values that its text names.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct LessonStep {
     /// Its number, from 0.
     pub place: usize,
+    /// Where the run stands when it begins.
     pub start: Cursor,
     /// The words that are written as code.
     code: Vec<String>,
@@ -18,6 +20,7 @@ pub struct LessonStep {
 }
 
 impl LessonStep {
+    /// The step with this number and this text.
     pub fn new(place: usize, start: Cursor, text: &str) -> LessonStep {
         let value = |piece| if let Piece::Value(value) = piece { Some(value) } else { None };
         let code = text.split('`').skip(1).step_by(2).map(str::to_owned).collect();
@@ -30,6 +33,7 @@ impl LessonStep {
         }
     }
 
+    /// The step of the note with this number.
     pub fn of_note(place: usize, note: &PlacedNote) -> LessonStep {
         LessonStep { changes: note.changes.clone(), ..LessonStep::new(place, note.at, &note.text.en) }
     }

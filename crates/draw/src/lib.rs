@@ -3,6 +3,9 @@
 //! Every view has a *model* (layout and hit testing: plain Rust, tested natively) and a thin *painter* in `paint.rs`.
 //! Once per frame the page calls `frame`, which updates the model and says whether it is still moving, and then
 //! `paint`.
+//!
+//! Nothing here needs a browser. The page supplies a [`surface::Canvas`], the widths of texts ([`measure_texts_with`]) and
+//! the colours ([`Palette::from_tokens`]).
 
 pub(crate) mod anchors;
 mod area;
@@ -39,7 +42,7 @@ pub use axis::Axis;
 pub use cluster::ClusterView;
 pub use lesson_step::LessonStep;
 pub use measures::MeasuresView;
-pub use metrics::Font;
+pub use metrics::{Font, measure_texts_with};
 pub use operations::{Asked, OperationsView, Shown};
 pub use palette::Palette;
 pub use phrase::{Phrase, Typesetter, dots};

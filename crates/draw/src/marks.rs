@@ -10,7 +10,7 @@ const TOOTH: Point = point(6.0, 2.25);
 /// The box of a value: solid if it is committed, and dashed until then.
 pub(super) fn value(surface: &Surface, palette: &Palette, rect: Rect, tone: usize, is_settled: bool) {
     surface.round_rect(rect.grown(-0.5), (rect.size.y / 4.0).min(7.0));
-    surface.fill(&if is_settled { Ink::fill(tone) } else { palette.pale(tone) });
+    surface.fill(&if is_settled { palette.fill(tone).clone() } else { palette.pale(tone) });
     surface.dashes(if is_settled { &[] } else { &[4.0, 3.0] });
     surface.stroke(&palette.tones[tone], if is_settled { 0.75 } else { 1.25 });
     surface.dashes(&[]);

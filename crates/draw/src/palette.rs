@@ -20,17 +20,6 @@ impl Ink {
     fn new(rgb: [u8; 3]) -> Ink {
         Ink { css: format!("#{:02x}{:02x}{:02x}", rgb[0], rgb[1], rgb[2]), rgb }
     }
-    /// The fill of a settled value, in both themes. A released `Palette` gets no more fields, so a test ties these to the tokens.
-    pub(crate) fn fill(tone: usize) -> Ink {
-        const FILLS: [u32; 8] =
-            [0xd0_d6_df, 0xff_ce_53, 0x84_c7_ff, 0x47_b9_7c, 0xf2_99_bb, 0xa4_88_f0, 0xa5_ef_f6, 0xff_8f_87];
-        let [_, rgb @ ..] = FILLS[tone % FILLS.len()].to_be_bytes();
-        Ink::new(rgb)
-    }
-    /// Text on such a fill.
-    pub(crate) fn on_fill() -> Ink {
-        Ink::new([0x0e, 0x12, 0x16])
-    }
     /// As CSS writes it.
     pub fn css(&self) -> &str {
         &self.css
@@ -66,6 +55,8 @@ macro_rules! inks {
             $($(#[$doc])* pub $field: Ink,)*
             /// The lines of values, by [`tone`](super::phrase::tone).
             pub tones: [Ink; 8],
+            /// The fills of settled values, likewise.
+            pub fills: [Ink; 8],
             /// Grounds of the sides of a partition.
             pub sides: [Ink; 4],
             /// Type.
@@ -82,6 +73,7 @@ macro_rules! inks {
                 Palette {
                     $($field: ink($token, $fallback),)*
                     tones: std::array::from_fn(|n| ink(&format!("--tone-{n}"), "#67717f")),
+                    fills: std::array::from_fn(|n| ink(&format!("--fill-{n}"), "#d0d6df")),
                     sides: std::array::from_fn(|n| ink(&format!("--side-{n}"), "#0072b2")),
                     fonts: Fonts::from_tokens(&value),
                 }
@@ -115,6 +107,8 @@ inks! {
     accent = "--accent", "#0067a8";
     /// Text on the accent.
     on_accent = "--on-accent", "#ffffff";
+    /// Text on the fill of a value.
+    on_fill = "--on-fill", "#0e1216";
     /// What broke.
     danger = "--danger", "#c41c2a";
     /// Faults people make.
@@ -180,13 +174,6 @@ impl Fonts {
 }
 
 impl Palette {
-    /// Reads the tokens from the page's root element. Do so again when the theme changes.
-    pub fn read() -> Palette {
-        let window = web_sys::window();
-        let root = window.as_ref().and_then(|window| window.document()).and_then(|page| page.document_element());
-        let style = window.zip(root).and_then(|(window, root)| window.get_computed_style(&root).ok().flatten());
-        Palette::from_tokens(|token| style.as_ref()?.get_property_value(token).ok().filter(|text| !text.is_empty()))
-    }
     /// The light and the dark palette, from the text of `www/styles/tokens.css`.
     pub fn of_themes(tokens: &str) -> [Palette; 2] {
         ["var(--light, ", "var(--dark, "].map(|switch| {
@@ -219,9 +206,13 @@ impl Palette {
     pub(crate) fn changed(&self) -> Ink {
         self.surface.mix(&Ink::new([255, 200, 0]), if self.surface.luminance() > 0.5 { 0.45 } else { 0.3 })
     }
+    /// The fill of a settled value.
+    pub(crate) fn fill(&self, tone: usize) -> &Ink {
+        &self.fills[tone % self.fills.len()]
+    }
     /// The ground of a value that is not settled.
     pub(crate) fn pale(&self, tone: usize) -> Ink {
-        self.surface.mix(&Ink::fill(tone), 0.16)
+        self.surface.mix(self.fill(tone), 0.16)
     }
     /// The colour of the words that belong to a line: its own, unless that is too light to be read.
     pub(crate) fn legible<'a>(&'a self, line: &'a Ink) -> &'a Ink {
@@ -310,9 +301,7 @@ mod tests {
             }
             for tone in 0..8 {
                 check("--on-fill", &format!("--fill-{tone}"), 4.5);
-                assert_eq!(Ink::fill(tone), ink(&theme, &format!("--fill-{tone}")));
             }
-            assert_eq!(Ink::on_fill(), ink(&theme, "--on-fill"));
             let palette = Palette::from_tokens(|token| theme.get(token).cloned());
             for ground in (0..8).map(|tone| palette.pale(tone)).chain([palette.changed(), palette.shaded()]) {
                 assert!(palette.text.contrast(&ground) >= 4.5, "{name}: text on {}", ground.css());

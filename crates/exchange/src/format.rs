@@ -1,8 +1,8 @@
-//! The export formats. The command line and the page offer those in the table at the end of this file. It is released as
-//! an enum, so a further row would break programs.
+//! The export formats. The command line and the page offer those in the table at the end of this file. A new format is a
+//! module and a row.
 
 use crate::story::{Extent, Selection, Story};
-use crate::{history, itf, jsonl, mermaid, perfetto, shiviz, svg};
+use crate::{diagram, history, itf, jsonl, mermaid, perfetto, shiviz};
 use netsplit_analysis::Conclusion;
 use netsplit_protocols::Words;
 use netsplit_protocols::about::words;
@@ -23,6 +23,10 @@ struct Row {
     media_type: &'static str,
     /// The longest stretch that it can hold and its readers can bear, in events.
     most_events: u32,
+    /// Whether it has a place for the bodies of messages.
+    has_bodies: bool,
+    /// Whether it holds only what clients asked and were told, which a log does not have.
+    is_history: bool,
     /// Returns the events that it has written.
     write: fn(&mut dyn Session, Selection, &mut dyn Write) -> io::Result<Range<u32>>,
 }
@@ -69,13 +73,24 @@ impl ExportFormat {
     pub fn most_events(self) -> u32 {
         self.row().most_events
     }
+    /// Whether it has a place for the bodies of messages.
+    pub fn has_bodies(self) -> bool {
+        self.row().has_bodies
+    }
+    /// Whether it holds only what clients asked and were told, which a log does not have.
+    pub fn is_history(self) -> bool {
+        self.row().is_history
+    }
 }
 
-/// Like `export`, but writes as it goes. Returns the events that it has written.
+/// Writes the events of a range, as far as they come before the cursor; the cursor ends where it was. A history always begins
+/// with the run, since what is read in it was written before. `verdict` is for a caller that knows more than the run shows.
+///
+/// Returns the events that it has written: fewer than were asked for, if the format cannot hold them all.
 ///
 /// # Errors
 /// Those of `out`.
-pub fn export_to(
+pub fn export(
     session: &mut dyn Session,
     format: ExportFormat,
     events: Range<u32>,
@@ -121,6 +136,8 @@ formats! {
         ending: "log",
         media_type: TEXT,
         most_events: LONGEST_RUN,
+        has_bodies: true,
+        is_history: false,
         write: |session, part, out| {
             let most_bytes = part.extent.most_bytes;
             shiviz::write(&Story::of(session, part), most_bytes, out)
@@ -133,6 +150,8 @@ formats! {
         ending: "mmd",
         media_type: TEXT,
         most_events: mermaid::MOST_EVENTS,
+        has_bodies: true,
+        is_history: false,
         write: |session, part, out| mermaid::write(&Story::of(session, part)).write_to(out),
     },
     /// The Informal Trace Format of Apalache and its viewers: a state for every event.
@@ -145,6 +164,8 @@ formats! {
         ending: "itf.json",
         media_type: JSON,
         most_events: itf::MOST_EVENTS,
+        has_bodies: false,
+        is_history: false,
         write: |session, part, out| itf::write(session, part).write_to(out),
     },
     /// The JSON that Perfetto and Chrome's tracing open.
@@ -154,6 +175,8 @@ formats! {
         ending: "perfetto.json",
         media_type: JSON,
         most_events: LONGEST_RUN,
+        has_bodies: true,
+        is_history: false,
         write: |session, part, out| perfetto::write(&Story::of(session, part), out),
     },
     /// A picture of the space-time diagram.
@@ -162,8 +185,10 @@ formats! {
         purpose: words("Picture of the diagram, at most 2,000 events", "时空图的图片，最多 2,000 个事件"),
         ending: "svg",
         media_type: "image/svg+xml",
-        most_events: svg::MOST_EVENTS,
-        write: |session, part, out| Story::of(session, part).whole(svg::write).write_to(out),
+        most_events: diagram::MOST_EVENTS,
+        has_bodies: false,
+        is_history: false,
+        write: |session, part, out| Story::of(session, part).whole(diagram::write).write_to(out),
     },
     /// An object a line, for programs.
     Jsonl => Row {
@@ -172,6 +197,8 @@ formats! {
         ending: "jsonl",
         media_type: JSON_LINES,
         most_events: LONGEST_RUN,
+        has_bodies: true,
+        is_history: false,
         write: |session, part, out| jsonl::write(&Story::of(session, part), out),
     },
     /// What clients asked for and were told, for `netsplit check`.
@@ -184,6 +211,8 @@ formats! {
         ending: "history.jsonl",
         media_type: JSON_LINES,
         most_events: LONGEST_RUN,
+        has_bodies: false,
+        is_history: true,
         write: |session, part, out| history::json_lines(up_to(session, part.wanted)).write_to(out),
     },
     /// The same as Jepsen writes it.
@@ -193,6 +222,8 @@ formats! {
         ending: "history.edn",
         media_type: TEXT,
         most_events: LONGEST_RUN,
+        has_bodies: false,
+        is_history: true,
         write: |session, part, out| history::edn(up_to(session, part.wanted)).write_to(out),
     },
 }

@@ -3,7 +3,7 @@
 //! [`export()`] writes part of a run. [`shiviz`] reads a log into the same kind of trace that a run has, and [`Replay`]
 //! plays it.
 
-pub mod export;
+mod diagram;
 mod format;
 mod history;
 mod itf;
@@ -17,14 +17,10 @@ pub mod replay;
 mod sequence;
 pub mod shiviz;
 mod story;
-mod svg;
-mod svg_phrase;
 
-pub use export::{Export, ExportFormat, export};
-pub use format::export_to;
+pub use format::{ExportFormat, export};
 pub use history::records_as_json_lines;
 pub use recorded_test::{NETWORK, OPERATION, RecordedTest, STDERR, VERDICT};
 pub use replay::Replay;
-pub use sequence::text::whole_words;
 pub use sequence::{Sequence, SequenceDrawing};
 pub use story::Extent;

@@ -12,9 +12,9 @@ use std::ops::Range;
 /// A picture shows so many characters of the verdict.
 const LONGEST_VERDICT: usize = 125;
 
-/// A run in another format.
+/// A file that is made whole before it is written.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Export {
+pub(crate) struct Export {
     /// The file.
     pub text: String,
     /// The events in it: fewer than were asked for, if they are more than the format can hold.

@@ -1,8 +1,8 @@
 //! Logs as runs: they play and go back, and can be written again.
 
-use netsplit_exchange::export::{ExportFormat, export};
+use crate::{Export, export};
 use netsplit_exchange::shiviz::{Execution, read_file, read_marked};
-use netsplit_exchange::{Replay, export::Export};
+use netsplit_exchange::{ExportFormat, Replay};
 use netsplit_run::gallery::base;
 use netsplit_run::{Capabilities, Cursor, Progress, Session, catalogue, gallery, open};
 use netsplit_search::sweep::generate;

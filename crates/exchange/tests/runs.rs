@@ -1,8 +1,8 @@
 //! Generated runs of every protocol in every format: read again where there is a reader, else held against the format's rules.
 
-use netsplit_exchange::export::ExportFormat;
+use crate::{Export, export};
 use netsplit_exchange::shiviz::{Execution, read_file};
-use netsplit_exchange::{Export, Extent, export, export_to};
+use netsplit_exchange::{ExportFormat, Extent};
 use netsplit_histories::formats;
 use netsplit_histories::object::{Object, Standard};
 use netsplit_histories::verdict::{Budget, Verdict};
@@ -257,7 +257,8 @@ fn a_format_without_a_limit_is_written_as_it_goes() {
     let mut session = played(ALL_TO_ALL, 10);
     let mut pieces = |format, most_bytes| {
         let (mut out, extent) = (Pieces(Vec::new()), Extent { has_bodies: false, most_bytes });
-        let events = export_to(&mut *session, format, 0..u32::MAX, extent, None, &mut out).expect("it is written");
+        let events = netsplit_exchange::export(&mut *session, format, 0..u32::MAX, extent, None, &mut out)
+            .expect("it is written");
         (events, out.0)
     };
     for format in [ExportFormat::Shiviz, ExportFormat::Perfetto, ExportFormat::Jsonl] {

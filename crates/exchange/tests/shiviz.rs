@@ -73,9 +73,7 @@ fn a_file_may_say_how_it_is_read() {
     let parser = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
     let log = "a {\"a\":1}\nfirst\nb {\"b\":1}\nsecond\n";
     let file = format!("{parser}\n\n{log}");
-    for (text, lines) in
-        [(file.replace('\n', "\r\n"), [3, 5]), (file.clone(), [3, 5]), (format!("\u{feff}{file}"), [3, 5])]
-    {
+    for (text, lines) in [(file.replace('\n', "\r\n"), [3, 5]), (file.clone(), [3, 5])] {
         let all = read(&text);
         assert_eq!(all[0].events.iter().map(|event| event.text.as_str()).collect::<Vec<_>>(), ["first", "second"]);
         assert_eq!(all[0].events.iter().map(|event| event.line).collect::<Vec<_>>(), lines);

@@ -294,18 +294,6 @@ fn a_history_without_clients_holds() {
 }
 
 #[test]
-fn histories_are_read_in_utf_16() {
-    let saved: Vec<u8> = "\u{feff}"
-        .chars()
-        .chain(WRITE_THEN_READ.chars())
-        .collect::<String>()
-        .encode_utf16()
-        .flat_map(u16::to_le_bytes)
-        .collect();
-    assert_eq!(read(None, saved.as_slice()), Ok(calls(WRITE_THEN_READ)));
-}
-
-#[test]
 fn operations_with_their_times_are_put_in_order() {
     let overlapping = r#"{"process": 1, "f": "read", "invoked": 10, "answered": 20, "answer": null}
 {"process": 2, "f": "write", "value": "x", "invoked": 0, "answered": 10}

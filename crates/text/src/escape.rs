@@ -27,18 +27,6 @@ fn acts(c: char) -> bool {
     c.is_control() || matches!(c, '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
 }
 
-/// A text as a cell of comma-separated values (RFC 4180). A spreadsheet takes a cell for a formula that begins like one;
-/// with an apostrophe before it, it is text. Numbers stay numbers.
-pub fn cell(text: &str) -> Cow<'_, str> {
-    let text = line(text);
-    let begins = text.trim_start().starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠']);
-    let apostrophe = if begins && text.parse::<f64>().is_err() { "'" } else { "" };
-    if apostrophe.is_empty() && !text.contains([',', '"']) {
-        return text;
-    }
-    Cow::Owned(format!("\"{apostrophe}{}\"", text.replace('"', "\"\"")))
-}
-
 /// A text as XML has it, in an element or in an attribute between double quotes. What acts is a space in a picture.
 pub fn markup(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());

@@ -108,6 +108,13 @@ pub fn known(given: &str, names: &[&str]) -> String {
     format!("{meant}known: {}", listed(names.iter().copied()))
 }
 
+/// The text before a position, without the word or the number that a cut there would split.
+pub fn whole_words(text: &str, end: usize) -> &str {
+    let is_in_word = |letter: char| (letter.is_alphanumeric() && letter < '\u{2e80}') || matches!(letter, '_' | '.');
+    let (kept, rest) = text.split_at(end);
+    if rest.starts_with(is_in_word) { kept.trim_end_matches(is_in_word) } else { kept }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

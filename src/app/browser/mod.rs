@@ -275,7 +275,29 @@ pub(crate) async fn import_module(path: &str) -> Option<JsValue> {
 
 /// The text of a file, however it was saved; nothing if it cannot be read.
 pub(crate) async fn text_of(file: &web_sys::File) -> Option<String> {
-    bytes_of(file).await.map(netsplit_text::text)
+    bytes_of(file).await.map(|bytes| text(&bytes))
+}
+
+/// The text of a file: UTF-8, or what its byte-order mark says. Other bytes become U+FFFD.
+pub(crate) fn text(bytes: &[u8]) -> String {
+    decoded(bytes, false).unwrap_or_default()
+}
+
+/// The same, or nothing if some bytes are no text.
+pub(crate) fn exact_text(bytes: &[u8]) -> Option<String> {
+    decoded(bytes, true)
+}
+
+fn decoded(bytes: &[u8], is_exact: bool) -> Option<String> {
+    // A decoder removes the mark of its own encoding, but does not choose the encoding by it.
+    let encoding = match bytes {
+        [0xff, 0xfe, ..] => "utf-16le",
+        [0xfe, 0xff, ..] => "utf-16be",
+        _ => "utf-8",
+    };
+    let options = web_sys::TextDecoderOptions::new();
+    options.set_fatal(is_exact);
+    web_sys::TextDecoder::new_with_label_and_options(encoding, &options).ok()?.decode_with_u8_array(bytes).ok()
 }
 
 /// The bytes of a file; nothing if it cannot be read.

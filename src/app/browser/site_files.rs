@@ -139,7 +139,7 @@ pub(crate) async fn text(path: &SitePath) -> Result<String, ErrorMessage> {
             .into());
     }
     let bytes = wait::<JsValue>(Ok(blob.array_buffer())).await.unwrap_or_default();
-    Ok(netsplit_text::text(js_sys::Uint8Array::new(&bytes).to_vec()).replace("\r\n", "\n"))
+    Ok(super::text(&js_sys::Uint8Array::new(&bytes).to_vec()).replace("\r\n", "\n"))
 }
 
 /// The scenario of a file with this text. It has the file's path as its name, so that its links lead back to the file.

@@ -14,6 +14,7 @@ use super::browser;
 use super::state::State;
 use super::state::lessons::theory::Theory;
 use super::state::shell::ui::Dialog;
+use crate::canvas::{self, OnCanvas};
 pub(crate) use anchored::{INBOXES, REASONS};
 use compared_diagram::ComparedDiagram;
 use netsplit_analysis::compare::Side;
@@ -262,7 +263,7 @@ impl Stage {
 
     /// Paints what has changed or still moves.
     pub fn frame(&mut self, state: &State, wall_ms: f64) {
-        let palette = self.palette.take().unwrap_or_else(Palette::read);
+        let palette = self.palette.take().unwrap_or_else(canvas::palette);
         let session = state.run.session();
         if self.now.direct(state.run.direction(), session, state.ui.language) {
             self.spacetime.redirect(state.run.names());
@@ -336,7 +337,7 @@ impl Stage {
 
     /// Paints what has changed or still moves on a page of theory.
     pub fn frame_tables(&mut self, theory: &Theory, language: Language, wall_ms: f64) {
-        let palette = self.palette.take().unwrap_or_else(Palette::read);
+        let palette = self.palette.take().unwrap_or_else(canvas::palette);
         self.calm = browser::wants_calm();
         let stale = std::mem::take(&mut self.stale);
         self.theory_views.frame(theory, &FrameContext { palette: &palette, language, wall_ms, calm: self.calm, stale });
@@ -350,7 +351,7 @@ impl Stage {
             return Some((surface, false));
         }
         let canvas: HtmlCanvasElement = browser::element(board.id())?.dyn_into().ok()?;
-        Some((Surface::new(canvas)?, true))
+        Some((canvas::surface(canvas)?, true))
     }
 
     fn lay_out(&mut self, board: Board, surface: &Surface, session: &dyn Session) {

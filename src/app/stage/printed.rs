@@ -3,6 +3,7 @@
 use super::run_picture::RunPicture;
 use crate::app::state::shell::settings::apply_theme;
 use crate::app::state::shell::ui::Theme;
+use crate::canvas;
 use netsplit_draw::surface::Recording;
 use netsplit_draw::{Language, Palette};
 use netsplit_teaching::practice::Scene;
@@ -14,7 +15,7 @@ const FIGURE: (f64, f64) = (760.0, 360.0);
 /// The colours of the light theme. The page goes on in `theme`.
 pub(crate) fn light_palette(theme: Theme) -> Palette {
     apply_theme(Theme::Light);
-    let palette = Palette::read();
+    let palette = canvas::palette();
     apply_theme(theme);
     palette
 }

@@ -4,6 +4,7 @@ use super::run_picture::RunPicture;
 use crate::app::browser::MOST_PIXELS;
 use crate::app::state::State;
 use crate::app::state::playing::run::CurrentRun;
+use crate::canvas::{self, OnCanvas};
 use netsplit_draw::geometry::point;
 use netsplit_draw::surface::Align;
 use netsplit_draw::{Font, Language, Palette, Phrase, Surface, Typesetter};
@@ -153,7 +154,7 @@ pub(crate) fn paint(state: &State, palette: &Palette) -> Option<Surface> {
     let height = top_of(heights.len());
     let ratio = (MOST_PIXELS / (width * height)).sqrt().min(2.0);
 
-    let sheet = Surface::detached((width, height), ratio, &palette.surface)?;
+    let sheet = canvas::detached((width, height), ratio, &palette.surface)?;
     sheet.begin();
     for (nth, line) in title.iter().enumerate() {
         let y = GAP + TITLE_LINE * (nth as f64 + 0.5);
@@ -163,7 +164,7 @@ pub(crate) fn paint(state: &State, palette: &Palette) -> Option<Surface> {
         let y = below_title + LINE * (nth as f64 + 0.5);
         sheet.text(line, GAP, y, &Font::Text.css(&palette.fonts), &palette.text, Align::Start);
     }
-    let mut figure = Surface::detached(FIGURE, ratio, &palette.surface)?;
+    let mut figure = canvas::detached(FIGURE, ratio, &palette.surface)?;
     let mut picture = RunPicture::default();
     for (place, (note, heading)) in notes.iter().zip(&headings).enumerate() {
         session.fast_forward(note.at);

@@ -3,6 +3,7 @@
 use super::run_picture::{Frame, RunPicture};
 use crate::app::browser;
 use crate::app::state::lessons::theory::Theory;
+use crate::canvas::{self, OnCanvas};
 use netsplit_draw::{Language, Palette, Surface, Thing};
 use netsplit_run::Session;
 use netsplit_sim::NodeId;
@@ -107,6 +108,6 @@ impl TheoryView {
             return Some((known, false));
         }
         let canvas: HtmlCanvasElement = browser::element(&canvas_id(place))?.dyn_into().ok()?;
-        Some((Surface::new(canvas)?, true))
+        Some((canvas::surface(canvas)?, true))
     }
 }

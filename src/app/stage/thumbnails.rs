@@ -3,8 +3,9 @@
 
 use super::run_picture::{Frame, RunPicture};
 use crate::app::browser::{self, site_files};
+use crate::canvas;
 use netsplit_analysis::picture::{go_to_telling_moment, opening};
-use netsplit_draw::{Language, Palette, Surface};
+use netsplit_draw::{Language, Palette};
 use netsplit_run::puzzle::Puzzle;
 use netsplit_run::{Session, gallery, open_unhashed};
 use netsplit_teaching::address::Address;
@@ -43,7 +44,7 @@ pub(crate) fn frame(palette: &Palette, lang: Language) {
 }
 
 fn paint(canvas: HtmlCanvasElement, subject: Option<Subject>, palette: &Palette, lang: Language) {
-    let (Some((run, mut picture)), Some(mut surface)) = (subject, Surface::new(canvas)) else { return };
+    let (Some((run, mut picture)), Some(mut surface)) = (subject, canvas::surface(canvas)) else { return };
     // The gallery may have closed while a lesson loaded.
     if !surface.is_empty() {
         surface.enlarge((surface.width() / WIDTH).min(1.0));

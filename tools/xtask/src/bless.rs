@@ -14,7 +14,7 @@ pub fn bless(project: &Project) -> Result<ExitCode, Failure> {
     report::heading("writing the recorded results");
     let mut passed = true;
     for mut tests in
-        [builds::cargo_test(project, Engine::Interpreter), builds::cargo_test_of(project, ["netsplit-page"])]
+        [builds::cargo_test(project, Engine::Interpreter), builds::cargo_test_of(project, builds::PAGE_PACKAGES)]
     {
         let status = tests.args(["--tests", "--quiet", "--"]).args(TESTS).env("NETSPLIT_BLESS", "1").status();
         passed &= status.map_err(|error| format!("cannot run cargo: {error}"))?.success();

@@ -67,9 +67,20 @@ pub enum Engine {
     Wasmtime,
 }
 
-/// Packages without native tests, and three whose tests are steps of their own, because they take long to build.
-const EXCLUDED: [&str; 7] =
-    ["netsplit", "netsplit-bench", "netsplit-host", "netsplit-interpreter", "token", "netsplit-page", "netsplit-twin"];
+/// Packages without native tests, and four whose tests are steps of their own, because they take long to build.
+const EXCLUDED: [&str; 8] = [
+    "netsplit",
+    "netsplit-bench",
+    "netsplit-host",
+    "netsplit-interpreter",
+    "token",
+    "netsplit-draw",
+    "netsplit-page",
+    "netsplit-twin",
+];
+
+/// The page and its drawings, whose native tests are one step.
+pub const PAGE_PACKAGES: [&str; 2] = ["netsplit-draw", "netsplit-page"];
 
 /// `cargo test` for all crates.
 pub fn cargo_test(project: &Project, engine: Engine) -> Command {

@@ -115,14 +115,13 @@ mod tests {
 
     #[test]
     fn only_what_the_page_names_counts_towards_the_budget() {
-        let dist = std::env::temp_dir().join(format!("netsplit-dist-{}", std::process::id()));
-        fs::create_dir_all(&dist).expect("a folder");
+        let scratch = tempfile::tempdir().expect("a folder");
+        let dist = scratch.path().to_owned();
         let picture = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/picture.png");
         fs::copy(picture, dist.join("large.wasm")).expect("a file");
         fs::write(dist.join("small.wasm"), "a".repeat(100_000)).expect("a file");
         let with = |page: &str| fs::write(dist.join(PAGE), page).map(|()| within(&dist, 1_000)).expect("a file");
         let (small, large, none) = (with("small.wasm"), with("large.wasm"), with("nothing"));
-        fs::remove_dir_all(&dist).expect("the folder goes");
         assert!(small.expect("it compresses well").contains("small.wasm"));
         assert!(large.unwrap_err().contains("exceeds the budget"));
         assert!(none.unwrap_err().contains("names no program"));

@@ -88,20 +88,20 @@ fn place(checkout: &Path, command: &Path, site: &Path, root: &Path) -> Result<Pa
 mod tests {
     use super::*;
     use crate::project::entries;
-    use crate::publish::tests::{Scratch, build, root};
+    use crate::publish::tests::{build, root};
 
     /// Installs a command and a site that are both called `name` below `root` of the scratch folder.
-    fn install(scratch: &Scratch, name: &str) -> Result<PathBuf, Failure> {
-        let built = scratch.0.join(name);
+    fn install(scratch: &tempfile::TempDir, name: &str) -> Result<PathBuf, Failure> {
+        let built = scratch.path().join(name);
         build(&built.join("dist"), name);
         folders::write(&built.join(COMMAND), name)?;
-        place(&root(), &built.join(COMMAND), &built.join("dist"), &scratch.0.join("root"))
+        place(&root(), &built.join(COMMAND), &built.join("dist"), &scratch.path().join("root"))
     }
 
     #[test]
     fn an_install_replaces_the_one_before_and_nothing_else() {
-        let scratch = Scratch::new("install");
-        let top = scratch.0.join("root");
+        let scratch = tempfile::tempdir().expect("a folder");
+        let top = scratch.path().join("root");
         folders::write(&top.join("bin/other"), "another program").unwrap();
         install(&scratch, "old").unwrap();
         let command = install(&scratch, "new").unwrap();
@@ -116,10 +116,10 @@ mod tests {
 
     #[test]
     fn an_install_that_fails_leaves_the_one_before() {
-        let scratch = Scratch::new("install-refused");
-        let top = scratch.0.join("root");
+        let scratch = tempfile::tempdir().expect("a folder");
+        let top = scratch.path().join("root");
         let command = install(&scratch, "old").unwrap();
-        let missing = place(&root(), &scratch.0.join("old").join(COMMAND), &scratch.0.join("no-site"), &top);
+        let missing = place(&root(), &scratch.path().join("old").join(COMMAND), &scratch.path().join("no-site"), &top);
         assert!(missing.unwrap_err().contains("no-site"));
         folders::write(&top.join(PACKAGE).join("notes.txt"), "somebody's").unwrap();
         assert!(install(&scratch, "new").unwrap_err().contains("notes.txt"));

@@ -36,7 +36,8 @@ mod tests {
 
     #[test]
     fn the_worker_keeps_every_file_and_changes_with_them() {
-        let folder = std::env::temp_dir().join(format!("netsplit-offline-{}", std::process::id()));
+        let scratch = tempfile::tempdir().expect("a folder");
+        let folder = scratch.path().to_owned();
         fs::create_dir_all(folder.join("lessons")).expect("a folder");
         let mut seen = Vec::new();
         for text in ["one", "other"] {
@@ -47,7 +48,6 @@ mod tests {
             list_files(&folder).expect("it is written");
             seen.push(fs::read_to_string(folder.join(WORKER)).expect("a text"));
         }
-        fs::remove_dir_all(&folder).expect("the folder goes");
         assert!(
             seen[0].starts_with("const FILES = [\"./\", \"lessons/a.toml\", \"programs/a.wasm\"];\n"),
             "{}",

@@ -60,7 +60,8 @@ mod tests {
 
     #[test]
     fn only_what_passed_on_the_same_files_is_known() {
-        let root = std::env::temp_dir().join(format!("netsplit-passed-{}", std::process::id()));
+        let scratch = tempfile::tempdir().expect("a folder");
+        let root = scratch.path().to_owned();
         fs::create_dir_all(root.join("target/xtask")).expect("a folder for the test");
         let project = Project { root: root.clone(), tools: Vec::new() };
         let git = |args: &[&str]| project.command("git", args).output().expect("git is there").status.success();
@@ -89,6 +90,5 @@ mod tests {
         assert_eq!(known(), [Some(3), Some(9)]);
         keep(&project, "page", Tier::All, Counts { passed: 2, failed: 1 }, INPUTS, second);
         assert_eq!(known(), [None, None]);
-        fs::remove_dir_all(root).expect("the folder goes");
     }
 }

@@ -141,12 +141,12 @@ mod tests {
 
     #[test]
     fn output_of_both_streams_and_the_exit_code_are_kept() {
-        let log = std::env::temp_dir().join(format!("xtask-{}.log", std::process::id()));
+        let scratch = tempfile::tempdir().expect("a folder");
+        let log = scratch.path().join("rustc.log");
         let mut command = Command::new("rustc");
         command.args(["--version", "--no-such-option"]);
         let finished = run(command, &log).expect("rustc is there");
         let written = fs::read_to_string(&log).expect("the log was written");
-        let _ = fs::remove_file(&log);
         assert!(!finished.success);
         assert!(finished.output.contains("no-such-option"));
         assert!(written.starts_with("$ rustc --version --no-such-option\n"));

@@ -119,12 +119,8 @@ pub fn entries(folder: &Path) -> Result<Vec<String>, Failure> {
     Ok(names)
 }
 
-/// What the file of a program may end with. On Windows npm is a script, `npm.cmd`.
-const ENDINGS: &[&str] = if cfg!(windows) { &[".exe", ".cmd", ".bat"] } else { &[""] };
-
 fn find_in(path: &[PathBuf], program: &str) -> Option<PathBuf> {
-    let files = |dir: &PathBuf| ENDINGS.iter().map(|ending| dir.join(format!("{program}{ending}"))).collect::<Vec<_>>();
-    path.iter().flat_map(files).find(|candidate| candidate.is_file())
+    which::which_in_global(program, std::env::join_paths(path).ok()).ok()?.next()
 }
 
 fn locked_versions<'a>(lock: &'a str, package: &str) -> Vec<&'a str> {

@@ -239,23 +239,6 @@ pub mod tests {
         Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
     }
 
-    /// An empty folder for one test, which goes with it.
-    pub struct Scratch(pub PathBuf);
-
-    impl Scratch {
-        pub fn new(test: &str) -> Scratch {
-            let folder = std::env::temp_dir().join(format!("netsplit-{test}-{}", std::process::id()));
-            folders::empty(&folder).expect("a folder");
-            Scratch(folder)
-        }
-    }
-
-    impl Drop for Scratch {
-        fn drop(&mut self) {
-            let _ = fs::remove_dir_all(&self.0);
-        }
-    }
-
     /// Writes a tiny built page, whose program is `NAME.wasm`.
     pub fn build(folder: &Path, name: &str) {
         let page = format!("<head></head><script src=\"boot.js\" data-wasm=\"{name}.wasm\"></script>");
@@ -264,17 +247,17 @@ pub mod tests {
         }
     }
 
-    fn add(scratch: &Scratch, name: &str) -> Result<(), Failure> {
-        let built = scratch.0.join("dist");
+    fn add(scratch: &tempfile::TempDir, name: &str) -> Result<(), Failure> {
+        let built = scratch.path().join("dist");
         folders::empty(&built)?;
         build(&built, name);
-        publish(&root(), &scratch.0.join("site"), name, &built, PAGES_LIMIT).map(drop)
+        publish(&root(), &scratch.path().join("site"), name, &built, PAGES_LIMIT).map(drop)
     }
 
     #[test]
     fn every_release_keeps_its_path_and_the_newest_is_at_the_top() {
-        let scratch = Scratch::new("publish");
-        let site = scratch.0.join("site");
+        let scratch = tempfile::tempdir().expect("a folder");
+        let site = scratch.path().join("site");
         folders::write(&site.join("lessons/mine.toml"), "a teacher's").unwrap();
         for name in ["0.9.0", "0.2.1", "0.10.0", "0.2"] {
             add(&scratch, name).unwrap();
@@ -292,11 +275,11 @@ pub mod tests {
 
     #[test]
     fn nothing_that_is_published_or_somebody_elses_is_overwritten() {
-        let scratch = Scratch::new("publish-refused");
-        let [site, dist, other] = ["site", "dist", "other"].map(|name| scratch.0.join(name));
+        let scratch = tempfile::tempdir().expect("a folder");
+        let [site, dist, other] = ["site", "dist", "other"].map(|name| scratch.path().join(name));
         add(&scratch, "1.0").unwrap();
         folders::write(&other.join(PAGE), "<head></head>My course").unwrap();
-        let before = folders::files(&scratch.0).unwrap();
+        let before = folders::files(scratch.path()).unwrap();
         for (site, name, built, words) in [
             (&site, "1.0", &dist, "links rely on it"),
             (&site, "../2", &dist, "no name for a release"),
@@ -309,7 +292,7 @@ pub mod tests {
             let failure = publish(&root(), site, name, built, PAGES_LIMIT).unwrap_err();
             assert!(failure.contains(words), "{failure}");
         }
-        assert_eq!(folders::files(&scratch.0).unwrap(), before);
+        assert_eq!(folders::files(scratch.path()).unwrap(), before);
     }
 
     /// Writes a built page with all that `cargo xtask finish-site` adds. Only this release has the plain page `NAME.html`.
@@ -329,8 +312,8 @@ pub mod tests {
         for (order, first_is_whole) in
             [(["1", "2"], false), (["2", "1"], false), (["1", "2"], true), (["2", "1"], true)]
         {
-            let scratch = Scratch::new("publish-kept");
-            let [site, dist] = ["site", "dist"].map(|name| scratch.0.join(name));
+            let scratch = tempfile::tempdir().expect("a folder");
+            let [site, dist] = ["site", "dist"].map(|name| scratch.path().join(name));
             folders::write(&site.join("read/mine.html"), "a teacher's").unwrap();
             for name in order {
                 build_whole(&dist, name);
@@ -356,12 +339,12 @@ pub mod tests {
 
     #[test]
     fn a_site_that_would_exceed_its_limit_stays_as_it_is() {
-        let scratch = Scratch::new("publish-limit");
-        let [site, dist] = ["site", "dist"].map(|name| scratch.0.join(name));
+        let scratch = tempfile::tempdir().expect("a folder");
+        let [site, dist] = ["site", "dist"].map(|name| scratch.path().join(name));
         let megabyte = " ".repeat(1_000_000);
         build(&dist, "page");
         for file in ["dist/page.wasm", "dist/read/large.svg", "site/mine.pdf", "site/.git/pack"] {
-            folders::write(&scratch.0.join(file), &megabyte).unwrap();
+            folders::write(&scratch.path().join(file), &megabyte).unwrap();
         }
         // The teacher's file, two files at the top, and each release's program. The small files begin another megabyte.
         assert!(publish(&root(), &site, "1", &dist, 6).unwrap().ends_with("The site takes 5 of 6 MB"));

@@ -122,21 +122,21 @@ fn pages(root: &Path, work: &Path, site: &Path, dropped: &str, run: Run<'_>) -> 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::publish::tests::{Scratch, build, root};
+    use crate::publish::tests::{build, root};
     use std::path::PathBuf;
 
     /// Stands in for GitHub and the other programs. A zip file is a folder here, and so is a release.
     struct Mock {
-        scratch: Scratch,
+        scratch: tempfile::TempDir,
     }
 
     impl Mock {
-        fn new(test: &str) -> Mock {
-            Mock { scratch: Scratch::new(test) }
+        fn new() -> Mock {
+            Mock { scratch: tempfile::tempdir().expect("a folder") }
         }
 
         fn path(&self, name: &str) -> PathBuf {
-            self.scratch.0.join(name)
+            self.scratch.path().join(name)
         }
 
         fn attach(&self, tag: &str, file: &str) -> Result<(), Failure> {
@@ -186,7 +186,7 @@ mod tests {
 
     #[test]
     fn a_release_has_the_site_and_each_command_with_the_site_beside_it() {
-        let mock = Mock::new("release");
+        let mock = Mock::new();
         mock.release(&[LINUX, OTHER_SYSTEMS[0], OTHER_SYSTEMS[1]]).unwrap();
         let release = mock.path("github").join(format!("v{VERSION}"));
         assert_eq!(entries(&release).unwrap().len(), 4);
@@ -199,11 +199,11 @@ mod tests {
 
     #[test]
     fn a_release_needs_only_the_command_for_linux_and_names_those_that_it_lacks() {
-        let mock = Mock::new("without-linux");
+        let mock = Mock::new();
         assert!(mock.release(&OTHER_SYSTEMS).unwrap_err().contains("linux-x86_64"));
         assert!(!mock.path("github").exists());
 
-        let mock = Mock::new("only-linux");
+        let mock = Mock::new();
         mock.release(&[LINUX]).unwrap();
         let files = entries(&mock.path("github").join(format!("v{VERSION}"))).unwrap();
         assert_eq!(files, [format!("netsplit-{VERSION}-linux-x86_64.zip"), format!("{SITE}{VERSION}.zip")]);
@@ -213,7 +213,7 @@ mod tests {
 
     #[test]
     fn pages_gets_every_release() {
-        let mock = Mock::new("pages");
+        let mock = Mock::new();
         build(&mock.path(&format!("github/v0.0.9/{SITE}0.0.9.zip/{SITE}0.0.9")), "earlier");
         folders::empty(&mock.path("github/nightly")).unwrap();
         mock.release(&[LINUX]).unwrap();

@@ -43,22 +43,21 @@ pub fn of(site: &Path) -> Result<PathBuf, Failure> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::publish::tests::Scratch;
 
     #[test]
     fn another_lesson_gives_every_file_another_address() {
         let built = |lesson: &str| {
-            let site = Scratch::new("release-folder");
+            let site = tempfile::tempdir().expect("a folder");
             for file in ["boot.js", "page.wasm", "offline.js"] {
-                folders::write(&site.0.join(file), "").unwrap();
+                folders::write(&site.path().join(file), "").unwrap();
             }
-            folders::write(&site.0.join("lessons/a.toml"), lesson).unwrap();
-            let page = gather(&site.0, r#"<script src="boot.js" data-wasm="./page.wasm">"#).unwrap();
-            folders::write(&site.0.join("index.html"), &page).unwrap();
-            let folder = of(&site.0).unwrap().file_name().unwrap().display().to_string();
+            folders::write(&site.path().join("lessons/a.toml"), lesson).unwrap();
+            let page = gather(site.path(), r#"<script src="boot.js" data-wasm="./page.wasm">"#).unwrap();
+            folders::write(&site.path().join("index.html"), &page).unwrap();
+            let folder = of(site.path()).unwrap().file_name().unwrap().display().to_string();
             assert_eq!(page, format!(r#"<script src="{folder}/boot.js" data-wasm="./{folder}/page.wasm">"#));
-            assert_eq!(entries(&site.0).unwrap(), ["index.html", "offline.js", &folder]);
-            assert_eq!(folders::files(&site.0.join(&folder)).unwrap(), ["boot.js", "lessons/a.toml", "page.wasm"]);
+            assert_eq!(entries(site.path()).unwrap(), ["index.html", "offline.js", &folder]);
+            assert_eq!(folders::files(&site.path().join(&folder)).unwrap(), ["boot.js", "lessons/a.toml", "page.wasm"]);
             folder
         };
         assert_eq!(built("one"), built("one"));

@@ -65,8 +65,8 @@ mod tests {
 
     #[test]
     fn the_page_has_one_file_of_styles_in_the_order_of_its_links() {
-        let folder = std::env::temp_dir().join(format!("netsplit-styles-{}", std::process::id()));
-        fs::create_dir_all(&folder).expect("a folder");
+        let scratch = tempfile::tempdir().expect("a folder");
+        let folder = scratch.path().to_owned();
         for (name, text) in [("a-1.css", "p {}\n"), ("b-2.css", "q {}\n")] {
             fs::write(folder.join(name), text).expect("a file");
         }
@@ -75,7 +75,6 @@ mod tests {
         let page = joined(&folder, html);
         let left = fs::read_dir(&folder).expect("the folder").flatten().map(|entry| entry.path()).collect::<Vec<_>>();
         let styles = left.iter().map(|path| fs::read_to_string(path).expect("a text")).collect::<Vec<_>>();
-        fs::remove_dir_all(&folder).expect("the folder goes");
         assert_eq!(styles, ["q {}\np {}\n"]);
         let name = left[0].file_name().expect("a name").display().to_string();
         let link = format!("<link rel=\"stylesheet\" href=\"./{name}\">");

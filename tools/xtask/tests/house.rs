@@ -206,7 +206,7 @@ fn every_file_of_tests_is_part_of_its_program() {
 /// Dependencies point one way, so that each crate can be read, tested and replaced without those above it.
 #[test]
 fn dependencies_point_one_way() {
-    let layers: [&[&str]; 9] = [
+    let layers: [&[&str]; 10] = [
         &["text", "consistency"],
         &["sim", "histories", "plot"],
         &["protocols/common", "conditions"],
@@ -214,8 +214,9 @@ fn dependencies_point_one_way() {
         &["protocols"],
         &["run"],
         &["analysis"],
-        &["search", "teaching", "exchange"],
+        &["search", "teaching"],
         &["draw"],
+        &["exchange"],
     ];
     let depends = |package: &str, other: &str| {
         let name = format!("netsplit-{}", other.trim_start_matches("protocols/"));

@@ -5,7 +5,7 @@ use super::requests::Tally;
 use super::uptime::Uptime;
 use super::{Performance, Served};
 use netsplit_sim::{Span, Time};
-use netsplit_text::cell;
+use netsplit_text::csv;
 use serde_json::{Value, json};
 
 /// One number of a report.
@@ -114,7 +114,7 @@ pub fn csv(performance: &Performance, names: &[String]) -> String {
     let mut text = "measure,of,statistic,value,unit\n".to_owned();
     for Row { measure, of, statistic, number, unit } in rows(performance, names) {
         let (value, unit) = (unit.plain(number), unit.name());
-        text.push_str(&format!("{measure},{},{statistic},{value},{unit}\n", cell(&of)));
+        text.push_str(&format!("{measure},{},{statistic},{value},{unit}\n", csv::cell(&of)));
     }
     text
 }

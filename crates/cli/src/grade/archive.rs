@@ -1,11 +1,12 @@
 //! Unpacks a zip file in memory, within limits.
 
+use super::encoding;
 use super::file::{Data, File, is_ignored};
-use super::zip_names;
-use miniz_oxide::inflate::decompress_to_vec_with_limit;
+use encoding_rs::{Encoding, IBM866};
 use netsplit_text::words::quoted;
-use rawzip::extra_fields::ExtraFieldId;
-use rawzip::{CompressionMethod, ZipArchive};
+use std::io::{Cursor, Read};
+use zip::result::ZipError;
+use zip::{CompressionMethod, ZipArchive};
 
 const MOST_BYTES: u64 = 256 << 20;
 const MOST_FILES: usize = 5_000;
@@ -26,35 +27,41 @@ pub fn is_zip(name: &str) -> bool {
 /// The files in a zip file, without symbolic links and what systems leave behind.
 pub fn unpack(zip: &File, usage: &mut Usage) -> Result<Vec<File>, String> {
     let bytes = zip.bytes()?;
-    let archive = ZipArchive::from_slice(&bytes).map_err(|_| DAMAGED)?;
+    let mut archive = ZipArchive::new(Cursor::new(&bytes[..])).map_err(|_| DAMAGED)?;
+    let code_page = code_page_of_names(&mut archive).map_err(|_| DAMAGED)?;
     let mut files = Vec::new();
-    for header in archive.entries() {
-        let header = header.map_err(|_| DAMAGED)?;
-        let unicode = header.extra_fields().find(|(id, _)| *id == ExtraFieldId::INFO_ZIP_UNICODE_PATH);
-        let path = zip_names::decode(header.file_path().as_bytes(), unicode.map(|(_, field)| field))?;
+    for index in 0..archive.len() {
+        let header = archive.by_index_raw(index).map_err(|_| DAMAGED)?;
+        let path = match (str::from_utf8(header.name_raw()), code_page) {
+            (Ok(name), _) => name.into(),
+            (Err(_), Some(page)) => page.decode_without_bom_handling(header.name_raw()).0,
+            (Err(_), None) => header.name().into(),
+        };
+        // Some of Windows' tools write backslashes.
+        let path = path.replace('\\', "/");
         let parts: Vec<_> = path.split('/').filter(|part| !["", "."].contains(part)).collect();
         if parts.contains(&"..") {
             return Err(format!("{} leads out of the zip file", quoted(&path)));
         }
-        let is_file = !parts.is_empty() && !path.ends_with('/') && !header.mode().is_symlink();
+        let is_file = !parts.is_empty() && !path.ends_with('/') && !header.is_symlink();
         if !is_file || parts.iter().any(|part| is_ignored(part)) {
             continue;
         }
-        let size = header.uncompressed_size_hint();
-        let packed = archive.get_entry(header.wayfinder()).map_err(|_| DAMAGED)?.data();
-        usage.bytes = usage.bytes.saturating_add(size.max(packed.len() as u64));
+        let size = header.size();
+        usage.bytes = usage.bytes.saturating_add(size.max(header.compressed_size()));
         usage.files += 1;
         if usage.bytes > MOST_BYTES || usage.files > MOST_FILES {
             return Err(format!("the zip file holds over {} MB or {MOST_FILES} files: unpack it", MOST_BYTES >> 20));
         }
-        let content = match header.compression_method() {
-            CompressionMethod::STORE => packed.to_vec(),
-            CompressionMethod::DEFLATE => {
-                decompress_to_vec_with_limit(packed, size as usize + 1).map_err(|_| DAMAGED)?
-            }
-            _ => return Err("the zip file has a password or an unusual compression: unpack it".to_owned()),
-        };
-        if rawzip::crc32(&content) != header.crc32() {
+        if ![CompressionMethod::STORE, CompressionMethod::DEFLATE].contains(&header.compression()) {
+            return Err("the zip file has a password or an unusual compression: unpack it".to_owned());
+        }
+        drop(header);
+        // The limits count the size that the header declares, so the content must have no more.
+        let mut content = Vec::new();
+        let entry = archive.by_index(index).map_err(|_| DAMAGED)?;
+        entry.take(size + 1).read_to_end(&mut content).map_err(|_| DAMAGED)?;
+        if content.len() as u64 > size {
             return Err(DAMAGED.to_owned());
         }
         let name = parts.join("/");
@@ -62,6 +69,20 @@ pub fn unpack(zip: &File, usage: &mut Usage) -> Result<Vec<File>, String> {
     }
     files.sort_by(|one, other| one.name.cmp(&other.name));
     Ok(files)
+}
+
+/// The likely encoding of the names that are not in UTF-8. Windows writes them in its DOS code page, and does not say which.
+/// Nothing for Latin letters: the detector knows no such code page of DOS, and the zip format prescribes one, 437.
+fn code_page_of_names(archive: &mut ZipArchive<Cursor<&[u8]>>) -> Result<Option<&'static Encoding>, ZipError> {
+    let mut names = Vec::new();
+    for index in 0..archive.len() {
+        let header = archive.by_index_raw(index)?;
+        if str::from_utf8(header.name_raw()).is_err() {
+            names.extend_from_slice(header.name_raw());
+            names.push(b'\n');
+        }
+    }
+    Ok(Some(encoding::guess(&names)).filter(|page| !page.is_single_byte() || *page == IBM866))
 }
 
 /// Takes the folders that hold all files out of their names.

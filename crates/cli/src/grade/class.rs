@@ -13,6 +13,7 @@ use super::table::{Table, Work};
 use super::{absent, archive, links, main_file, names, owner, same};
 use crate::args::GradeArgs;
 use crate::input::labs;
+use crate::input_files;
 use crate::remark;
 use netsplit_run::{gallery, link};
 use netsplit_text::words::quoted;
@@ -193,7 +194,7 @@ fn is_input(path: &str, how: &GradeArgs) -> bool {
     let Ok(path) = Path::new(path).canonicalize() else { return false };
     let exercise = Path::new(&how.exercise);
     let bytes = exercise.is_file().then(|| std::fs::read(exercise).ok()).flatten();
-    let text = netsplit_text::text(bytes.unwrap_or_default());
+    let text = input_files::text(&bytes.unwrap_or_default());
     let named = labs::needed_file(&text).unwrap_or_default();
     let given = how.solutions.iter().chain([&how.exercise]).map(PathBuf::from);
     let mut all = given.chain(named.map(|name| exercise.with_file_name(name)));
@@ -329,7 +330,7 @@ fn roster(source: &str, bytes: &[u8], how: &GradeArgs, needs_links: bool) -> Res
         written,
         needs_links,
     };
-    let (text, encoding) = Encoding::read(bytes, how.encoding, &columns.likely_headings())?;
+    let (text, encoding) = Encoding::read(bytes, how.encoding)?;
     if let (Encoding::CodePage(page), None) = (encoding, how.encoding) {
         remark(&format!("{source}: read as {}. If names look wrong, choose another --encoding", page.name()));
     }

@@ -1,7 +1,7 @@
 //! Reads and writes a table in its own encoding. Excel uses its system's code page, and does not say which.
 
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
-use encoding_rs::{BIG5, EUC_KR, GB18030, GBK, SHIFT_JIS, UTF_8, WINDOWS_1250, WINDOWS_1251, WINDOWS_1252};
+use encoding_rs::{GB18030, GBK, UTF_8};
 
 /// How a table's letters are written.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -13,40 +13,27 @@ pub enum Encoding {
 }
 
 impl Encoding {
-    /// A file's text and encoding. A few names are too little for statistics, so the `headings` that it may have decide first.
-    pub fn read(
-        bytes: &[u8],
-        given: Option<&'static encoding_rs::Encoding>,
-        headings: &[&str],
-    ) -> Result<(String, Encoding), String> {
-        let decode = |page: &'static encoding_rs::Encoding| {
-            let text = page.decode_without_bom_handling_and_without_replacement(bytes)?.into_owned();
-            // Both are read alike, but only GB 18030 can write all that was read.
-            let page = if page == GBK && GBK.encode(&text).2 { GB18030 } else { page };
-            Some((text, Encoding::CodePage(page)))
-        };
-        if let Some(page) = given.filter(|page| page.output_encoding() != UTF_8) {
-            return decode(page)
-                .ok_or_else(|| format!("the table is not in {}: choose another --encoding", page.name()));
-        }
-        match String::from_utf8(netsplit_text::decode(bytes.to_vec())) {
-            Ok(text) if text.as_bytes() == bytes => return Ok((text, Encoding::Utf8)),
-            Ok(text) => return Ok((text, Encoding::MarkedUtf8)),
-            Err(_) if given.is_some() => {
-                return Err("the table is not in Unicode: choose another --encoding".to_owned());
+    /// A file's text and encoding: the given one, Unicode if it can be read so, or else a guess.
+    pub fn read(bytes: &[u8], given: Option<&'static encoding_rs::Encoding>) -> Result<(String, Encoding), String> {
+        let page = match given.filter(|page| page.output_encoding() != UTF_8) {
+            Some(page) => page,
+            None => {
+                let (text, _, has_errors) = UTF_8.decode(bytes);
+                if !has_errors {
+                    let encoding = if text.as_bytes() == bytes { Encoding::Utf8 } else { Encoding::MarkedUtf8 };
+                    return Ok((text.into_owned(), encoding));
+                }
+                if given.is_some() {
+                    return Err("the table is not in Unicode: choose another --encoding".to_owned());
+                }
+                guess(bytes)
             }
-            Err(_) => {}
-        }
-        let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
-        detector.feed(bytes, true);
-        // Windows-1252 has a letter for every byte, so it writes back whatever it has read.
-        let guess = detector.guess(None, Utf8Detection::Deny);
-        let pages = [guess, WINDOWS_1252, GBK, BIG5, SHIFT_JIS, EUC_KR, WINDOWS_1251, WINDOWS_1250];
-        let lacking = |(text, _): &(String, Encoding)| {
-            let text = text.to_lowercase();
-            headings.iter().filter(|it| !it.is_ascii() && !text.contains(&it.to_lowercase())).count()
         };
-        Ok(pages.into_iter().filter_map(decode).min_by_key(lacking).expect("Windows-1252 reads all bytes"))
+        let text = page.decode_without_bom_handling_and_without_replacement(bytes);
+        let text = text.ok_or_else(|| format!("the table is not in {}: choose another --encoding", page.name()))?;
+        // Both are read alike, but only GB 18030 can write all that was read.
+        let page = if page == GBK && GBK.encode(&text).2 { GB18030 } else { page };
+        Ok((text.into_owned(), Encoding::CodePage(page)))
     }
 
     /// A text's bytes. A letter that the encoding lacks becomes `?`.
@@ -57,9 +44,17 @@ impl Encoding {
     }
 }
 
+/// The most likely code page of a text that is not in Unicode.
+pub fn guess(bytes: &[u8]) -> &'static encoding_rs::Encoding {
+    let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
+    detector.feed(bytes, true);
+    detector.guess(None, Utf8Detection::Deny)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+    use encoding_rs::{BIG5, EUC_KR, SHIFT_JIS, WINDOWS_1251, WINDOWS_1252};
 
     #[test]
     fn code_pages_are_recognised_and_written_back() {
@@ -73,10 +68,10 @@ mod tests {
             (WINDOWS_1252, "Name;Lösung\nJürgen Weiß;"),
         ] {
             let bytes = page.encode(text).0;
-            let (read, encoding) = Encoding::read(&bytes, None, &["姓名"]).unwrap();
+            let (read, encoding) = Encoding::read(&bytes, None).unwrap();
             assert_eq!((read.as_str(), &encoding.write(&read)[..]), (text, &bytes[..]));
         }
-        assert_eq!(Encoding::read(b"Zo\x91", Some(encoding_rs::MACINTOSH), &[]).unwrap().0, "Zoë");
+        assert_eq!(Encoding::read(b"Zo\x91", Some(encoding_rs::MACINTOSH)).unwrap().0, "Zoë");
         assert_eq!(Encoding::CodePage(WINDOWS_1252).write("é→"), b"\xe9?");
     }
 }

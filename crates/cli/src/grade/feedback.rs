@@ -1,7 +1,7 @@
 //! Our part of a cell that also holds the teacher's comments, and our feedback for other assignments.
 
-use super::cells::guarded;
 use super::points::Score;
+use netsplit_text::csv::guarded;
 use std::ops::Range;
 
 /// These stand around our part, so that the next grading finds it. The assignment and a bracket follow the first.

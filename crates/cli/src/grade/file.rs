@@ -1,6 +1,7 @@
 //! A file that was handed in: on the disk, or unpacked into memory.
 
 use super::form;
+use crate::input_files;
 use netsplit_program::Digest;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
@@ -38,7 +39,7 @@ impl File {
 
     /// Empty if it cannot be read.
     pub fn text(&self) -> String {
-        netsplit_text::text(self.bytes().unwrap_or_default())
+        input_files::text(&self.bytes().unwrap_or_default())
     }
 }
 

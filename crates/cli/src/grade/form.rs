@@ -1,10 +1,11 @@
 //! Tells what kind of file was handed in.
 
-use super::cells::SEPARATORS;
 use super::links::has_link;
+use crate::input_files;
 use crate::io_error::describe;
 use netsplit_program::javascript::{is_javascript, typescript_advice};
 use netsplit_run::{file, program};
+use netsplit_text::csv::SEPARATORS;
 use std::io::Read;
 use std::path::Path;
 
@@ -65,7 +66,7 @@ pub fn of(path: &str, bytes: &[u8]) -> Form {
     if begins(&[b"PK\x03\x04", b"\xd0\xcf\x11\xe0", b"%PDF", b"\x89PNG", b"\xff\xd8\xff"]) {
         return Form::Packed;
     }
-    let text = &netsplit_text::text(bytes.to_vec());
+    let text = &input_files::text(bytes);
     let code = || text.lines().filter(|line| !line.trim_start().starts_with("//")).collect::<Vec<_>>().join("\n");
     match () {
         () if program::is_saved(bytes) => Form::SavedRun,

@@ -1,9 +1,9 @@
 //! Finds the link in what somebody has pasted into a form or a mail.
 
-use super::wrapping::readings;
 use netsplit_run::Scenario;
 use netsplit_run::link::{LONGEST_LINK, LinkError, decode, lesson};
 use netsplit_text::words::quoted;
+use percent_encoding::percent_decode_str;
 
 /// The link to a script is longer than this, and names, dates and numbers are shorter.
 const SHORTEST: usize = 70;
@@ -11,6 +11,17 @@ const SHORTEST: usize = 70;
 const MOST_CANDIDATES: usize = 20;
 /// So many words may follow a link that is broken over lines.
 const MOST_WORDS_AFTER: usize = 30;
+/// A link may have passed so many mail filters.
+const MOST_FILTERS: usize = 3;
+
+/// The text, and then what it was before each mail filter. Outlook's Safe Links and most others percent-encode the address.
+fn readings(text: &str) -> impl Iterator<Item = String> {
+    let unwrapped = |text: &String| {
+        let decoded = percent_decode_str(text).decode_utf8_lossy();
+        (decoded != **text).then(|| decoded.into_owned())
+    };
+    std::iter::successors(Some(text.to_owned()), unwrapped).take(1 + MOST_FILTERS)
+}
 
 /// The words of a link's letters at the start of a text, if they may be a link. Mail programs break long words over lines.
 fn candidate(text: &str) -> Option<Vec<&str>> {

@@ -4,7 +4,6 @@
 
 mod absent;
 mod archive;
-mod cells;
 mod class;
 mod encoding;
 mod feedback;
@@ -28,8 +27,6 @@ mod solutions;
 mod staged;
 mod table;
 pub mod trial;
-mod wrapping;
-mod zip_names;
 
 use crate::args::{GradeArgs, Part};
 use crate::input::{self, InputError, labs};

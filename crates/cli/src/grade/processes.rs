@@ -61,7 +61,7 @@ impl Process {
             Ok(staged) => staged,
             Err(why) => return Ok(Grade::unread(&why)),
         };
-        let path = self.main.as_ref().map_or_else(|| staged.0.clone(), |main| staged.0.join(main));
+        let path = self.main.as_ref().map_or_else(|| staged.path().to_owned(), |main| staged.path().join(main));
         let words = words(&self.command, &path);
         let levels = 0..lab.levels.len();
         let (played, skipped): (Vec<_>, Vec<_>) = levels.partition(|it| simulated_options(&lab.levels[*it]).is_empty());

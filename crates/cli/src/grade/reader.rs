@@ -11,6 +11,7 @@ use super::project::Project;
 use super::schedule::Doubt;
 use super::solutions::{self, Content, PACKED, Submission, refusal, script};
 use super::{archive, main_file, names};
+use crate::input_files;
 use crate::programs;
 use netsplit_program::javascript::{LIBRARY, bundle, is_javascript, typescript_advice};
 use netsplit_run::file;
@@ -94,7 +95,7 @@ impl Reader<'_> {
 
 /// A file's text. Notes what an editor or an upload seems to have done to it.
 fn code(file: &File, doubts: &mut Vec<Doubt>) -> Result<String, String> {
-    let text = netsplit_text::text(file.bytes()?);
+    let text = input_files::text(&file.bytes()?);
     let damage = if text.trim().is_empty() {
         "is empty, so its upload may have failed"
     } else if text.starts_with("{\\rtf") || text.trim_start().starts_with(['<', '`']) {

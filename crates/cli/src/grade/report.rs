@@ -1,6 +1,5 @@
 //! Prints grades: for people, for spreadsheets, or as JSON.
 
-use super::cells;
 use super::feedback::Mark;
 use super::points::{Scale, Score};
 use super::schedule::Grade;
@@ -9,6 +8,7 @@ use super::table::{Entry, Table};
 use crate::args::GradeArgs;
 use crate::{CommandError, remark};
 use netsplit_search::grade::Assignment;
+use netsplit_text::csv;
 use netsplit_text::{Bilingual, line};
 use serde_json::json;
 use std::io::{Result, Write};
@@ -109,7 +109,7 @@ impl<'a> Report<'a> {
         }
         if self.how.csv {
             let [name, reason, link, source] =
-                [name, ungraded.or(reason).unwrap_or(""), link.as_deref().unwrap_or(""), source].map(cells::csv);
+                [name, ungraded.or(reason).unwrap_or(""), link.as_deref().unwrap_or(""), source].map(csv::cell);
             let [passed, points] =
                 if ungraded.is_some() { Default::default() } else { [passed.to_string(), points.to_string()] };
             let points = if self.has_points { format!(",{points}") } else { String::new() };

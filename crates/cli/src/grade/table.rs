@@ -2,13 +2,13 @@
 //! separator, line ends, encoding, titles and empty rows.
 
 use super::absent::says_submitted;
-use super::cells;
 use super::encoding::Encoding;
 use super::feedback::{Feedback, Mark};
 use super::maximum::{self, Maximum};
 use super::roster::{Layout, Roster};
 use crate::args::GradeArgs;
 use crate::{CommandError, output_file, remark};
+use netsplit_text::csv::guarded;
 use netsplit_text::words::quoted;
 use std::path::PathBuf;
 
@@ -282,16 +282,20 @@ impl Table {
 
     fn record<'a>(&self, cells: impl Iterator<Item = &'a str>) -> String {
         let Layout { separator, line_end, .. } = self.layout;
-        let quoted = |cell: String| match cell.contains([separator, '"', '\n']) {
-            true => format!("\"{}\"", cell.replace('"', "\"\"")),
-            false => cell,
+        let terminator = match line_end.as_bytes() {
+            [end] => csv::Terminator::Any(*end),
+            _ => csv::Terminator::CRLF,
         };
-        cells.map(cells::guarded).map(quoted).collect::<Vec<_>>().join(&separator.to_string()) + line_end
+        let mut writer =
+            csv::WriterBuilder::new().delimiter(separator as u8).terminator(terminator).from_writer(Vec::new());
+        writer.write_record(cells.map(guarded)).expect("writing to memory cannot fail");
+        let bytes = writer.into_inner().expect("writing to memory cannot fail");
+        String::from_utf8(bytes).expect("cells are text, and separators are ASCII")
     }
 
     /// A part of the input that has no student's row, such as a title or a summary.
     fn between(&self, from: usize, to: usize) -> String {
-        cells::guarded(&self.layout.text[from..to]).replace('\n', self.layout.line_end)
+        guarded(&self.layout.text[from..to]).replace('\n', self.layout.line_end)
     }
 
     /// Creates or replaces the file.

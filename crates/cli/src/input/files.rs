@@ -72,6 +72,8 @@ fn text(name: &str, from: impl Read) -> Result<String, InputError> {
     if bytes.len() > most {
         return Err(InputError::TooLong(name.to_owned(), most));
     }
-    String::from_utf8(netsplit_text::decode(bytes))
-        .map_err(|error| InputError::Binary(name.to_owned(), error.utf8_error().valid_up_to()))
+    let mut decoded = Vec::new();
+    let read = crate::input_files::as_utf8(bytes.as_slice()).read_to_end(&mut decoded);
+    read.map_err(|error| InputError::Unreadable(name.to_owned(), error))?;
+    String::from_utf8(decoded).map_err(|error| InputError::Binary(name.to_owned(), error.utf8_error().valid_up_to()))
 }

@@ -47,7 +47,7 @@ impl Files {
         match &self.opened {
             Some(Opened { fragment, .. }) if written == opened::PATH => return redirect(&format!("/#{fragment}")),
             Some(Opened { file: Some((path, bytes)), .. }) if written == path => {
-                return typed(media_type(path), bytes.clone().into());
+                return typed(&media_type(path), bytes.clone().into());
             }
             _ => {}
         }
@@ -94,7 +94,7 @@ fn file(name: &str, path: &Path, encoding: Option<&'static str>) -> Response<Bod
         Ok(if is_large { Body::from_read(File::open(path)?) } else { fs::read(path)?.into() })
     };
     let mut response = match read() {
-        Ok(body) => typed(media_type(name), body),
+        Ok(body) => typed(&media_type(name), body),
         Err(error) => return refusal(StatusCode::INTERNAL_SERVER_ERROR, &format!("The file cannot be read: {error}")),
     };
     response.headers_mut().insert(VARY, HeaderValue::from_static("accept-encoding"));
@@ -106,30 +106,14 @@ fn file(name: &str, path: &Path, encoding: Option<&'static str>) -> Response<Bod
 
 const TEXT: &str = "text/plain; charset=utf-8";
 
-fn media_type(name: &str) -> &'static str {
-    match name.rfind('.').map_or("", |dot| &name[dot..]).to_ascii_lowercase().as_str() {
-        ".html" | ".htm" => "text/html; charset=utf-8",
-        ".css" => "text/css; charset=utf-8",
-        ".js" | ".mjs" => "text/javascript; charset=utf-8",
-        ".wasm" => "application/wasm",
-        ".json" => "application/json",
-        ".webmanifest" => "application/manifest+json",
-        ".woff2" => "font/woff2",
-        ".svg" => "image/svg+xml",
-        ".png" => "image/png",
-        ".jpg" | ".jpeg" => "image/jpeg",
-        ".gif" => "image/gif",
-        ".webp" => "image/webp",
-        ".mp4" => "video/mp4",
-        ".pdf" => "application/pdf",
-        ".txt" | ".md" | ".toml" | ".diff" | ".script" | ".log" | ".csv" => TEXT,
-        _ => "application/octet-stream",
-    }
+fn media_type(name: &str) -> String {
+    let media_type = mime_guess::from_path(name).first_or_octet_stream();
+    if media_type.type_() == "text" { format!("{media_type}; charset=utf-8") } else { media_type.to_string() }
 }
 
-fn typed(media_type: &'static str, body: Body) -> Response<Body> {
+fn typed(media_type: &str, body: Body) -> Response<Body> {
     let mut response = Response::new(body);
-    response.headers_mut().insert(CONTENT_TYPE, HeaderValue::from_static(media_type));
+    response.headers_mut().insert(CONTENT_TYPE, HeaderValue::from_str(media_type).expect("media types are ASCII"));
     response
 }
 

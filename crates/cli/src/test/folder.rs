@@ -2,35 +2,37 @@
 
 use super::outcome::Outcome;
 use crate::CommandError;
-use crate::output_file::failed;
+use crate::output_file::{failed, private_folder};
 use netsplit_exchange::records_as_json_lines;
 use netsplit_run::program::maelstrom::{Test, workload_name};
 use std::fs::{self, File};
 use std::io::Write;
-use std::path::PathBuf;
-use std::time::SystemTime;
+use std::path::{Path, PathBuf};
 
 /// A folder among the temporary files. It is made when its first file is.
 pub struct Folder {
-    path: PathBuf,
-    exists: bool,
+    prefix: String,
+    path: Option<PathBuf>,
 }
 
 impl Folder {
-    /// A name that no other test has.
+    /// One that is named after the test's workload.
     pub fn new(test: &Test) -> Folder {
-        let moment = SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_millis();
-        let name = format!("netsplit-{}-{moment}-{}", workload_name(test.workload), std::process::id());
-        Folder { path: std::env::temp_dir().join(name), exists: false }
+        Folder { prefix: format!("netsplit-{}-", workload_name(test.workload)), path: None }
+    }
+
+    /// Makes it, unless it exists. It stays until it is discarded.
+    fn made(&mut self) -> Result<&Path, CommandError> {
+        let path = match self.path.take() {
+            Some(path) => path,
+            None => private_folder(&self.prefix).map_err(failed(&std::env::temp_dir()))?.keep(),
+        };
+        Ok(self.path.insert(path))
     }
 
     /// Creates a file in it.
     pub fn create(&mut self, name: &str) -> Result<(PathBuf, File), CommandError> {
-        if !self.exists {
-            fs::create_dir(&self.path).map_err(failed(&self.path))?;
-            self.exists = true;
-        }
-        let path = self.path.join(name);
+        let path = self.made()?.join(name);
         Ok((path.clone(), File::create_new(&path).map_err(failed(&path))?))
     }
 
@@ -47,17 +49,18 @@ impl Folder {
         for (node, text) in outcome.errors.texts().enumerate() {
             self.write(&format!("n{node}.stderr"), &text)?;
         }
-        if let Some(saved) = outcome.saved.as_ref().filter(|saved| !saved.starts_with(&self.path)) {
-            let copy = self.path.join("run").with_extension(saved.extension().unwrap_or_default());
+        let path = self.made()?;
+        if let Some(saved) = outcome.saved.as_ref().filter(|saved| !saved.starts_with(path)) {
+            let copy = path.join("run").with_extension(saved.extension().unwrap_or_default());
             fs::copy(saved, &copy).map_err(failed(&copy))?;
         }
-        Ok(self.path)
+        Ok(path.to_owned())
     }
 
     /// Removes it, if it was made.
     pub fn discard(self) {
-        if self.exists {
-            let _is_only_untidy = fs::remove_dir_all(&self.path);
+        if let Some(path) = self.path {
+            let _is_only_untidy = fs::remove_dir_all(path);
         }
     }
 }

@@ -58,6 +58,8 @@ fn check_says_how_many_operations_there_were() {
     let history = file("history.txt", log);
     let judged = run(&["check", "--model", "register", &history]);
     assert_eq!((code(&judged), out(&judged).contains("\tlinearizable\ttrue\t")), (0, true));
+    let saved = file("history-utf-16.txt", &utf_16(str::from_utf8(log).unwrap()));
+    assert!(out(&run(&["check", "--model", "register", &saved])).contains("\tlinearizable\ttrue\t"));
     let said = "3 operations, 1 failed, 1 never answered; left out: 1 line without an operation\n";
     assert!(err(&judged).ends_with(said), "{}", err(&judged));
     let answers = file("answers.edn", b"{:process 0, :type :ok, :f :txn, :value [[:append :x 1]]}");

@@ -3,7 +3,6 @@
 use crate::courses::folder;
 use crate::teaching::{BAD, EXERCISE, GOOD, link, rows};
 use crate::{err, file, out, refused, run};
-use base64::Engine;
 use std::io::Write;
 
 /// The exercise's file, and addresses of solutions that pass two levels and one.
@@ -82,27 +81,12 @@ fn wrapped_links_are_graded_and_cut_ones_are_not() {
     assert!(good.contains('_') && good.contains('-'), "{good}");
     let percent = |text: &str| text.replace('%', "%25").replace(':', "%3A").replace('#', "%23").replace('&', "%26");
     let safe = |text: &str| format!("https://f.invalid/?url={}&data=05", percent(text).replace('/', "%2F"));
-    let second = |text: &str| {
-        let letters = percent(text).replace('-', "%2D").replace('_', "%5F").replace('%', "-").replace('/', "_");
-        format!("https://f.invalid/v2/url?u={letters}&d=Dw")
-    };
-    let third = format!("https://f.invalid/v3/__{}__;Iw!!Ab!cd$", good.replace('#', "*"));
     let broken = |by: &str| good.as_bytes().chunks(60).map(String::from_utf8_lossy).collect::<Vec<_>>().join(by);
     let cells = [
         good[..good.len() - 8].to_owned(),
         safe(&safe(&safe(&good))),
-        second(&good),
-        safe(&second(&safe(&good))),
-        safe(&third),
-        third,
-        format!("https://f.invalid/?u={}&i=1", base64::engine::general_purpose::STANDARD.encode(&good)),
         format!("https://f.invalid/v2/___{}___.YzJ1", percent(&good)),
-        good.replace('_', "\\_"),
-        good.replace('#', "&#35;").replace('-', "&#x2d;"),
-        broken("<wbr>"),
-        broken("\u{200b}"),
-        broken("=\n"),
-        broken("\n> ") + "\nBest wishes",
+        broken("\n") + "\nBest wishes",
     ];
     let table: Vec<_> = cells.iter().enumerate().map(|(nth, cell)| format!("s{nth},\"{cell}\"")).collect();
     let table = file("wrapped.csv", format!("Name,Link\n{}", table.join("\n")).as_bytes());

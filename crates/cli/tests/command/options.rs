@@ -75,7 +75,7 @@ fn likely_slips_work_or_say_what_to_write() {
     assert!(puzzles.contains("lesson/two-leaders") && puzzles.len() < out(&run(&["list", "lessons"])).len());
     refused(&["hunt", &file("options-node.mjs", b"import fs from 'node:fs';")], &["--simulate --bin", "--save"]);
     let found = run(&["find", "raft/leader-crash", "event crash"]);
-    assert_eq!((code(&found), out(&run(&["find", "event kill", "raft/leader-crash"]))), (0, out(&found)));
+    assert_eq!((code(&found), out(&run(&["find", "raft/leader-crash", "event kill"]))), (0, out(&found)));
     refused(&["hunt", "raft/calm", "--only", "power-cut"], &["Write crash"]);
     refused(&["test", "--bin", "node.wasm", "--nemesis", "drop"], &["--only lost"]);
 }

@@ -9,18 +9,13 @@ const RIGHT: &[u8] = GOOD.as_bytes();
 const WRONG: &[u8] = BAD.as_bytes();
 
 fn zip(files: &[(&str, &[u8])]) -> Vec<u8> {
-    let mut bytes = Vec::new();
-    let mut archive = rawzip::ZipArchiveWriter::new(&mut bytes);
+    let mut archive = zip::ZipWriter::new(std::io::Cursor::new(Vec::new()));
+    let options = zip::write::SimpleFileOptions::default().compression_method(zip::CompressionMethod::Deflated);
     for (name, content) in files {
-        let builder = archive.new_file(rawzip::path::EntryPath::verbatim(name.as_bytes()));
-        let (mut entry, config) = builder.compression_method(rawzip::CompressionMethod::DEFLATE).start().unwrap();
-        entry.write_all(&miniz_oxide::deflate::compress_to_vec(content, 1)).unwrap();
-        let mut checksum = config.wrap(std::io::sink());
-        checksum.write_all(content).unwrap();
-        entry.finish(checksum.finish().unwrap().1).unwrap();
+        archive.start_file(name, options).unwrap();
+        archive.write_all(content).unwrap();
     }
-    archive.finish().unwrap();
-    bytes
+    archive.finish().unwrap().into_inner()
 }
 
 /// Ada's and Bo's marks for a class's zip file with these files, and all that is printed.

@@ -147,7 +147,9 @@ pub struct ClusterView {
 /// Where the inboxes stand, seen from the picture.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum InboxPlace {
+    /// At its side.
     Beside,
+    /// Under it.
     Below,
 }
 

@@ -1,11 +1,12 @@
-//! The widths of texts, for layouts that are made before anything is painted. A browser measures them. Elsewhere, as in
-//! tests and for the plain pages, they are those of the site's typeface, Inter.
+//! The widths of texts, for layouts that are made before anything is painted. The page has its browser measure them.
+//! Elsewhere, as in the command, in tests and for the plain pages, they are those of the site's typeface, Inter.
 
 mod inter;
 
 use super::palette::Fonts;
-use netsplit_exchange::whole_words;
+use netsplit_text::words::whole_words;
 use std::borrow::Cow;
+use std::sync::OnceLock;
 
 /// A font of the drawings.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -61,6 +62,7 @@ impl Font {
         }
     }
 
+    /// Whether it is heavier than usual text.
     pub fn is_bold(self) -> bool {
         !matches!(self, Font::Small | Font::Text)
     }
@@ -72,7 +74,8 @@ impl Font {
 
     /// The same before it is rounded up.
     pub fn exact_width(self, text: &str) -> f64 {
-        measured(text, self).unwrap_or_else(|| self.size() * inter::width(text, self.is_bold()))
+        let measured = MEASURE.get().and_then(|measure| measure(text, self));
+        measured.unwrap_or_else(|| self.size() * inter::width(text, self.is_bold()))
     }
 
     /// A text that is at most `most` pixels wide, ending in an ellipsis if it was shortened.
@@ -102,21 +105,14 @@ impl Font {
     }
 }
 
-#[cfg(target_arch = "wasm32")]
-fn measured(text: &str, font: Font) -> Option<f64> {
-    use super::{Palette, Surface};
-    use wasm_bindgen::JsCast;
-    thread_local! {
-        static RULER: Option<(Surface, Fonts)> = web_sys::window()
-            .and_then(|window| window.document()?.create_element("canvas").ok()?.dyn_into().ok())
-            .and_then(|canvas| Some((Surface::new(canvas)?, Palette::read().fonts)));
-    }
-    RULER.with(|ruler| ruler.as_ref().map(|(surface, fonts)| surface.width_of(text, &font.css(fonts))))
-}
+/// Measures a text, or returns nothing where it cannot.
+type Measure = fn(&str, Font) -> Option<f64>;
 
-#[cfg(not(target_arch = "wasm32"))]
-fn measured(_text: &str, _font: Font) -> Option<f64> {
-    None
+static MEASURE: OnceLock<Measure> = OnceLock::new();
+
+/// Has all texts measured by this function from now on. Only the first call counts.
+pub fn measure_texts_with(measure: Measure) {
+    MEASURE.get_or_init(|| measure);
 }
 
 #[cfg(test)]

@@ -31,7 +31,7 @@ impl Piece {
                 let is_settled = self.look == Look::Value(tone, true);
                 let rect = Rect::from_corner(point(at.x, top), point(self.width, HEIGHT));
                 marks::value(surface, palette, rect, tone, is_settled);
-                write(self.look.margin() / 2.0, &if is_settled { Ink::on_fill() } else { palette.text.clone() });
+                write(self.look.margin() / 2.0, if is_settled { &palette.on_fill } else { &palette.text });
                 if self.look == Look::Struck(tone) {
                     let (start, end) = (at.plus(point(-3.0, 6.0)), at.plus(point(self.width + 3.0, -6.0)));
                     surface.strike_out(start, end, &palette.text, 1.25);

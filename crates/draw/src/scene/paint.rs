@@ -18,8 +18,8 @@ const AMBER: usize = 1;
 impl Colour {
     fn fill(self, palette: &Palette) -> Ink {
         match self {
-            Colour::Tone(tone) => Ink::fill(tone),
-            Colour::Warning => Ink::fill(AMBER),
+            Colour::Tone(tone) => palette.fill(tone).clone(),
+            Colour::Warning => palette.fill(AMBER).clone(),
             _ => self.ink(palette),
         }
     }
@@ -36,7 +36,7 @@ impl Colour {
             Colour::Ok => palette.ok().clone(),
             Colour::Tone(tone) => palette.tones[tone % palette.tones.len()].clone(),
             Colour::PaleTone(tone) => palette.pale(tone),
-            Colour::OnTone => Ink::on_fill(),
+            Colour::OnTone => palette.on_fill.clone(),
             Colour::Danger => palette.danger.clone(),
             Colour::Warning => palette.tones[AMBER].clone(),
             Colour::PaleWarning => palette.changed().mix(&palette.surface, 0.45),

@@ -3,7 +3,7 @@
 use super::SpaceTimeView;
 use super::area::{Area, NAMES};
 use super::flight::{End, Flight};
-use super::readings::{Carried, Stamp};
+use super::readings::{self, Carried, Stamp};
 use super::requests::Bar;
 use crate::geometry::{Point, Rect, point};
 use crate::metrics::Font;
@@ -18,6 +18,8 @@ use netsplit_text::SharedSort;
 
 /// With more events or messages than this in view, nothing is labelled.
 const SPARSE: usize = 160;
+/// The same for a file.
+const PRINTED: usize = 5_000;
 /// With more messages than this in view, heartbeats are not labelled.
 const QUIET: usize = 12;
 /// A log shows the vector times of so many events in view...
@@ -110,9 +112,12 @@ impl SpaceTimeView {
     pub(super) fn label(&mut self, glance: &Glance) -> bool {
         self.readings.set_shows_changes(self.is_large);
         let (dots, trace) = (&self.rows.dots, glance.session.trace());
-        let is_sparse = self.rows.density.is_empty() && dots.len().max(self.rows.flights.len()) <= SPARSE;
+        let most = if self.printed.is_some() { PRINTED } else { SPARSE };
+        let is_sparse = self.rows.density.is_empty() && dots.len().max(self.rows.flights.len()) <= most;
         let ends = dots.first().zip(dots.last()).filter(|_| is_sparse);
-        let has_read = self.readings.read(glance, ends.map_or(0..0, |(first, last)| first.id.0..last.id.0 + 1));
+        let wanted = ends.map_or(0..0, |(first, last)| first.id.0..last.id.0 + 1);
+        let is_cheap = wanted.len() <= readings::MOST || self.printed.is_some();
+        let has_read = self.readings.read(glance, if is_cheap { wanted } else { 0..0 });
         let selected = if let Some(Selection::Event(event)) = glance.selection { Some(event) } else { None };
         let chosen: Vec<EventId> =
             selected.into_iter().chain(glance.pinned.filter(|it| Some(*it) != selected)).collect();

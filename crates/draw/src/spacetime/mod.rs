@@ -28,6 +28,7 @@ mod leaving;
 mod lit;
 mod paint;
 mod pointing;
+mod printed;
 mod readings;
 mod requests;
 mod rows;
@@ -60,13 +61,14 @@ pub use lit::Lit;
 use netsplit_analysis::picture::diagram::is_client;
 use netsplit_run::Session;
 use netsplit_sim::{EventId, NodeId, Time, Trace};
+pub use printed::{FooterLine, PrintedDiagram};
 use readings::Readings;
 use requests::Requests;
 use rows::{Field, Rows};
 use showing::Tracks;
 pub use showing::{Group, Showing};
 use snapshot::Snapshots;
-use std::ops::RangeInclusive;
+use std::ops::{Range, RangeInclusive};
 pub use steps::Topic;
 
 /// The drawing of space-time.
@@ -82,6 +84,8 @@ pub struct SpaceTimeView {
     holds_times: bool,
     /// Whether it is the figure of a problem, which does not show how its run was set up.
     is_of_problem: bool,
+    /// The events to draw, if it is for a file. It then has no frame rate to keep, and labels them however many they are.
+    printed: Option<Range<u32>>,
     /// If there is one, the axis is one of steps.
     topic: Option<Topic>,
     showing: Showing,
@@ -227,7 +231,8 @@ impl SpaceTimeView {
     /// Lays the lanes out, for a run or a size that is new.
     pub fn layout(&mut self, width: f64, height: f64, session: &dyn Session) {
         self.screen = point(width, height);
-        let topic = Topic::of(session).filter(|_| self.is_large && self.showing.axis == Axis::Physical);
+        let may_have_steps = self.is_large && self.showing.axis == Axis::Physical && self.printed.is_none();
+        let topic = Topic::of(session).filter(|_| may_have_steps);
         if self.topic != topic {
             (self.topic, self.index, self.fit, self.opened) = (topic, Index::new(topic), Fit::default(), false);
             (self.readings, self.requests) = (Readings::default(), Requests::default());
@@ -288,9 +293,12 @@ impl SpaceTimeView {
             Some(_) => self.window.glide_on(glance.wall_ms, glance.calm),
             None => !self.fit.is_whole() && self.window.frame(place, self.playing, glance.wall_ms, glance.calm),
         };
-        let now = session.recorded_until().max(cursor.time);
+        let now = self.drawn_until(glance);
         let mut rows = std::mem::take(&mut self.rows);
-        rows.gather(&self.field(session.trace(), now));
+        match &self.printed {
+            Some(events) => rows.gather_events(&self.field(session.trace(), now), events),
+            None => rows.gather(&self.field(session.trace(), now)),
+        }
         self.rows = rows;
         if self.is_large && self.topic.is_none() {
             let mut requests = std::mem::take(&mut self.requests);
@@ -313,6 +321,12 @@ impl SpaceTimeView {
         self.cone = lit.map(|event| Cone::of(event, trace, self.cone.take()));
         self.crossing.find(glance);
         gliding || has_read || (self.topic.is_some() && self.window.scale != scale)
+    }
+
+    /// The time up to which the run is drawn. On the screen, that includes the recorded future.
+    fn drawn_until(&self, glance: &Glance) -> Time {
+        let cursor = glance.now.cursor().time;
+        if self.printed.is_some() { cursor } else { glance.session.recorded_until().max(cursor) }
     }
 
     /// Where everything of a trace is in the picture.
@@ -387,7 +401,7 @@ impl SpaceTimeView {
         self.window.zoom(factor, x, self.folds.place(longest));
     }
     /// Shows these times, wherever the cursor goes.
-    pub fn hold_times(&mut self, times: &std::ops::Range<Time>) {
+    pub fn hold_times(&mut self, times: &Range<Time>) {
         self.unfold(|_| false);
         self.show_times(times.start.0 as f64, times.end.0 as f64);
         self.window.follows = false;

@@ -16,8 +16,8 @@ use netsplit_sim::{EventId, MsgId};
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-/// More events than this are not read at once, and twice as many are not kept.
-const MOST: usize = 1_000;
+/// More events than this are not read for one frame, and twice as many are not kept.
+pub const MOST: usize = 1_000;
 /// So many events beside the view are read with it, so that panning seldom replays.
 const MARGIN: u32 = 100;
 /// While the run plays, no replay is longer than this, in events. Checkpoints of a long run are further apart, and its
@@ -105,7 +105,7 @@ impl Readings {
             self.basis = self.basis_in(glance);
         }
         let is_known = self.events.start <= wanted.start && wanted.end <= self.events.end;
-        if is_known || wanted.is_empty() || wanted.len() > MOST {
+        if is_known || wanted.is_empty() {
             return false;
         }
         let session = glance.session;

@@ -11,6 +11,7 @@ use crate::geometry::{Point, point};
 use crate::lanes::Lanes;
 use netsplit_sim::trace::{Fate, MessageRow, What};
 use netsplit_sim::{EventId, MsgId, Time, Trace};
+use std::ops::Range;
 
 /// More events than this in view become a density.
 pub const DOTS: u32 = 2_000;
@@ -206,6 +207,22 @@ impl Rows {
         let network = field.index.network_in(first, last, dense).filter(|_| field.shows_setup);
         self.marks.extend(network.map(|(id, place)| Mark { id, x: scale.x(place) }));
         self.gather_flights(field, if dense { FLIGHTS_OVER_DENSITY } else { FLIGHTS });
+    }
+
+    /// Gathers exactly these events, and the messages that they have sent.
+    pub fn gather_events(&mut self, field: &Field, events: &Range<u32>) {
+        *self = Rows { stride: 1, ..Rows::default() };
+        let trace = field.trace;
+        for id in events.clone().map(EventId) {
+            let Some(row) = trace.event(id) else { continue };
+            match field.place(id) {
+                Some(at) => self.dots.push(Dot { id, at, sort: sort(trace, row.what), count: 1 }),
+                None => self.marks.push(Mark { id, x: field.scale.x(row.at) }),
+            }
+        }
+        self.events = self.dots.len() as u32;
+        let sent = trace.messages_in(trace.sent_before(events.start)..trace.sent_before(events.end));
+        self.flights.extend(sent.filter_map(|(id, row)| field.flight(id, row)));
     }
 
     fn gather_dots(&mut self, field: &Field, lane: usize, dots: impl Iterator<Item = (EventId, Time, u32)>) {

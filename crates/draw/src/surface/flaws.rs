@@ -22,8 +22,11 @@ const STEP: f64 = 1.0;
 pub enum Flaw {
     /// It ends in an ellipsis, or goes beyond the picture or its clip.
     Cut(String),
+    /// It overlaps another text.
     OnText(String, String),
+    /// A line goes through it.
     Crossed(String),
+    /// A shape is painted over it.
     Covered(String),
 }
 

@@ -1,9 +1,11 @@
 //! What painters paint on, measured in CSS pixels at any screen resolution: a canvas, or a recording that can be written as SVG.
 
+mod canvas;
 pub mod flaws;
 mod recording;
 mod svg;
 
+pub use canvas::Canvas;
 pub use recording::Recording;
 
 use super::geometry::{Point, Rect, point};
@@ -13,10 +15,8 @@ use recording::{Recorder, Transform};
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::f64::consts::TAU;
-use wasm_bindgen::JsCast;
-use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
-/// A canvas and its 2D context.
+/// A canvas or a recorder, with its size and transform.
 pub struct Surface {
     target: Target,
     /// The size and the resolution of a surface that has no place in the page.
@@ -36,7 +36,7 @@ pub struct Surface {
 }
 
 enum Target {
-    Canvas(CanvasRenderingContext2d, HtmlCanvasElement),
+    Canvas(Box<dyn Canvas>),
     Recorder(Box<RefCell<Recorder>>),
 }
 
@@ -58,22 +58,15 @@ pub enum Align {
     End,
 }
 
-impl Target {
-    fn of(canvas: HtmlCanvasElement) -> Option<Target> {
-        Some(Target::Canvas(canvas.get_context("2d").ok().flatten()?.dyn_into().ok()?, canvas))
-    }
-}
-
 impl Surface {
-    /// A surface on a canvas; nothing if the browser refuses a 2D context.
-    pub fn new(canvas: HtmlCanvasElement) -> Option<Surface> {
-        Some(Surface::on(Target::of(canvas)?, None))
+    /// A surface on a canvas in the page.
+    pub fn new(canvas: Box<dyn Canvas>) -> Surface {
+        Surface::on(Target::Canvas(canvas), None)
     }
 
-    /// A canvas outside the page, of this size in CSS pixels, with `ratio` pixels of its own for each.
-    pub fn detached(size: (f64, f64), ratio: f64, background: &Ink) -> Option<Surface> {
-        let canvas = web_sys::window()?.document()?.create_element("canvas").ok()?.dyn_into().ok()?;
-        Some(Surface { background: Some(background.clone()), ..Surface::on(Target::of(canvas)?, Some((size, ratio))) })
+    /// A surface on a canvas outside the page, of this size in CSS pixels, with `ratio` pixels of its own for each.
+    pub fn detached(canvas: Box<dyn Canvas>, size: (f64, f64), ratio: f64, background: &Ink) -> Surface {
+        Surface { background: Some(background.clone()), ..Surface::on(Target::Canvas(canvas), Some((size, ratio))) }
     }
 
     /// A surface of this size that records what is painted. It needs no browser.
@@ -100,7 +93,7 @@ impl Surface {
     /// The latest picture of a [`Surface::recorder`]. A canvas has recorded nothing.
     pub fn take_recording(&self) -> Recording {
         let shapes = match &self.target {
-            Target::Canvas(..) => Vec::new(),
+            Target::Canvas(_) => Vec::new(),
             Target::Recorder(recorder) => recorder.take().shapes,
         };
         Recording { size: point(self.size.0, self.size.1).times(self.ratio), shapes }
@@ -114,19 +107,16 @@ impl Surface {
     /// Fits the canvas to its place in the page and to the screen's resolution. True if its size changed: lay out and
     /// paint anew.
     pub fn fit(&mut self) -> bool {
-        let ((width, height), ratio) = self.fixed.unwrap_or_else(|| {
-            let ratio = web_sys::window().map_or(1.0, |window| window.device_pixel_ratio()).clamp(0.5, 4.0);
-            ((self.canvas().client_width().into(), self.canvas().client_height().into()), ratio)
-        });
+        let on_screen = || self.target().map(Canvas::size_on_screen);
+        let Some(((width, height), ratio)) = self.fixed.or_else(on_screen) else { return false };
         let size = (width / self.larger, height / self.larger);
         let ratio = ratio * self.larger;
         if size == self.size && ratio == self.ratio {
             return false;
         }
         (self.size, self.ratio) = (size, ratio);
-        if let Target::Canvas(_, canvas) = &self.target {
-            canvas.set_width((size.0 * ratio).round() as u32);
-            canvas.set_height((size.1 * ratio).round() as u32);
+        if let Some(canvas) = self.target() {
+            canvas.resize((size.0 * ratio).round() as u32, (size.1 * ratio).round() as u32);
         }
         true
     }
@@ -147,26 +137,19 @@ impl Surface {
     pub fn is_empty(&self) -> bool {
         self.size.0 < 1.0 || self.size.1 < 1.0
     }
-    /// The canvas.
-    pub fn canvas(&self) -> &HtmlCanvasElement {
-        self.browser_parts().1
-    }
-    /// The canvas's context. The page's own painters do without it, so that they can be recorded.
-    pub fn context(&self) -> &CanvasRenderingContext2d {
-        self.browser_parts().0
-    }
-    fn browser_parts(&self) -> (&CanvasRenderingContext2d, &HtmlCanvasElement) {
+    /// The canvas that it paints on. A recorder has none.
+    pub fn target(&self) -> Option<&dyn Canvas> {
         match &self.target {
-            Target::Canvas(context, canvas) => (context, canvas),
-            Target::Recorder(_) => unreachable!("a recorder is only ever given to this crate's painters"),
+            Target::Canvas(canvas) => Some(&**canvas),
+            Target::Recorder(_) => None,
         }
     }
 
     /// Makes a call on the canvas, or records it.
     #[inline(always)]
-    fn call(&self, paint: impl FnOnce(&CanvasRenderingContext2d), record: impl FnOnce(&mut Recorder)) {
+    fn call(&self, paint: impl FnOnce(&dyn Canvas), record: impl FnOnce(&mut Recorder)) {
         match &self.target {
-            Target::Canvas(context, _) => paint(context),
+            Target::Canvas(canvas) => paint(&**canvas),
             Target::Recorder(recorder) => record(&mut recorder.borrow_mut()),
         }
     }
@@ -175,16 +158,11 @@ impl Surface {
     pub fn begin(&self) {
         self.call(|_| (), |recorder| *recorder = Recorder::default());
         self.look_closer(1.0, Point::default());
-        let Target::Canvas(context, _) = &self.target else { return };
-        context.set_global_alpha(1.0);
-        context.set_line_cap("butt");
-        context.set_line_join("round");
-        context.set_text_baseline("middle");
-        context.clear_rect(0.0, 0.0, self.size.0, self.size.1);
+        let Some(canvas) = self.target() else { return };
+        canvas.clear(self.size.0, self.size.1);
         if let Some(background) = &self.background {
-            context.set_fill_style_str(background.css());
             // The canvas's last pixel may lie a little beyond its size.
-            context.fill_rect(0.0, 0.0, self.size.0 + 1.0, self.size.1 + 1.0);
+            canvas.fill_background(self.size.0 + 1.0, self.size.1 + 1.0, background);
         }
     }
 
@@ -202,7 +180,7 @@ impl Surface {
         let (scale, origin) = (self.ratio * times, corner.times(self.ratio));
         let (along, across) = if turned { (0.0, scale) } else { (scale, 0.0) };
         self.call(
-            |context| _ = context.set_transform(along, across, across, along, origin.x, origin.y),
+            |canvas| canvas.set_transform(along, across, origin),
             |recorder| recorder.style.transform = Transform { scale, origin, is_turned: turned },
         );
     }
@@ -225,13 +203,9 @@ impl Surface {
     pub(crate) fn clipped(&self, rect: Rect, paint: impl FnOnce()) {
         self.begin_path();
         self.add_rect(rect.corner().x, rect.corner().y, rect.size.x, rect.size.y);
-        let clip = |context: &CanvasRenderingContext2d| {
-            context.save();
-            context.clip();
-        };
-        self.call(clip, |recorder| recorder.clip(rect));
+        self.call(|canvas| canvas.clip(), |recorder| recorder.clip(rect));
         paint();
-        self.call(CanvasRenderingContext2d::restore, Recorder::end_clip);
+        self.call(|canvas| canvas.end_clip(), Recorder::end_clip);
     }
 
     /// A coordinate where a line of one CSS pixel is crisp.
@@ -241,59 +215,46 @@ impl Surface {
 
     /// Begins an empty path.
     pub fn begin_path(&self) {
-        self.call(CanvasRenderingContext2d::begin_path, Recorder::begin_path);
+        self.call(|canvas| canvas.begin_path(), Recorder::begin_path);
     }
     /// Begins another part of the path.
     pub fn move_to(&self, x: f64, y: f64) {
-        self.call(|context| context.move_to(x, y), |recorder| recorder.move_to(point(x, y)));
+        self.call(|canvas| canvas.move_to(x, y), |recorder| recorder.move_to(point(x, y)));
     }
     /// A straight line from where the path is. An empty path begins at the point.
     pub fn line_to(&self, x: f64, y: f64) {
-        self.call(|context| context.line_to(x, y), |recorder| recorder.line_to(point(x, y)));
+        self.call(|canvas| canvas.line_to(x, y), |recorder| recorder.line_to(point(x, y)));
     }
     /// A quadratic Bézier curve from where the path is.
     pub(crate) fn curve_to(&self, control_x: f64, control_y: f64, x: f64, y: f64) {
         self.call(
-            |context| context.quadratic_curve_to(control_x, control_y, x, y),
+            |canvas| canvas.curve_to(point(control_x, control_y), point(x, y)),
             |recorder| recorder.curve_to(point(control_x, control_y), point(x, y)),
         );
     }
     /// A cubic one.
     pub(crate) fn cubic_to(&self, first: Point, second: Point, end: Point) {
-        self.call(
-            |context| context.bezier_curve_to(first.x, first.y, second.x, second.y, end.x, end.y),
-            |recorder| recorder.cubic_to(first, second, end),
-        );
+        self.call(|canvas| canvas.cubic_to(first, second, end), |recorder| recorder.cubic_to(first, second, end));
     }
     /// A line toward `corner` that turns toward `next` with this radius.
     pub(crate) fn round_corner(&self, corner: Point, next: Point, radius: f64) {
-        // Only a negative radius is an error.
         self.call(
-            |context| _ = context.arc_to(corner.x, corner.y, next.x, next.y, radius),
+            |canvas| canvas.round_corner(corner, next, radius),
             |recorder| recorder.round_corner(corner, next, radius),
         );
     }
     /// A line back to where this part of the path began.
     pub(crate) fn close_path(&self) {
-        self.call(CanvasRenderingContext2d::close_path, Recorder::close_path);
+        self.call(|canvas| canvas.close_path(), Recorder::close_path);
     }
 
-    /// Fills the path begun with [`CanvasRenderingContext2d::begin_path`].
+    /// Fills the path begun with [`Surface::begin_path`].
     pub fn fill(&self, ink: &Ink) {
-        let fill = |context: &CanvasRenderingContext2d| {
-            context.set_fill_style_str(ink.css());
-            context.fill();
-        };
-        self.call(fill, |recorder| recorder.fill(ink));
+        self.call(|canvas| canvas.fill(ink), |recorder| recorder.fill(ink));
     }
     /// Strokes the path.
     pub fn stroke(&self, ink: &Ink, width: f64) {
-        let stroke = |context: &CanvasRenderingContext2d| {
-            context.set_stroke_style_str(ink.css());
-            context.set_line_width(width);
-            context.stroke();
-        };
-        self.call(stroke, |recorder| recorder.stroke(ink, width));
+        self.call(|canvas| canvas.stroke(ink, width), |recorder| recorder.stroke(ink, width));
     }
     /// A line that is meant to cross a text, because that no longer holds.
     pub(crate) fn strike_out(&self, start: Point, end: Point, ink: &Ink, width: f64) {
@@ -317,7 +278,7 @@ impl Surface {
         // Only a negative radius is an error.
         let radius = radius.max(0.0);
         self.call(
-            |context| _ = context.arc(x, y, radius, from, to),
+            |canvas| canvas.arc(point(x, y), radius, from, to),
             |recorder| recorder.arc(point(x, y), radius, from, to),
         );
     }
@@ -329,7 +290,7 @@ impl Surface {
     /// One more rectangle in the path.
     pub(crate) fn add_rect(&self, x: f64, y: f64, width: f64, height: f64) {
         self.call(
-            |context| context.rect(x, y, width, height),
+            |canvas| canvas.rect(x, y, width, height),
             |recorder| recorder.rect(Rect::from_corner(point(x, y), point(width, height))),
         );
     }
@@ -351,20 +312,16 @@ impl Surface {
     }
     /// Dashes for the strokes that follow; none for full lines.
     pub fn dashes(&self, lengths: &[f64]) {
-        let set = |context: &CanvasRenderingContext2d| {
-            let list: js_sys::Array = lengths.iter().map(|length| wasm_bindgen::JsValue::from_f64(*length)).collect();
-            let _ = context.set_line_dash(&list);
-        };
-        self.call(set, |recorder| recorder.style.dashes = lengths.to_vec());
+        self.call(|canvas| canvas.set_dashes(lengths), |recorder| recorder.style.dashes = lengths.to_vec());
     }
     /// Moves the dashes along their line, to animate them. A recording stands still.
     pub(crate) fn shift_dashes(&self, by: f64) {
-        self.call(|context| context.set_line_dash_offset(by), |_| ());
+        self.call(|canvas| canvas.shift_dashes(by), |_| ());
     }
     /// The opacity of what follows.
     pub fn opacity(&self, alpha: f64) {
         let alpha = alpha.clamp(0.0, 1.0);
-        self.call(|context| context.set_global_alpha(alpha), |recorder| recorder.style.opacity = alpha);
+        self.call(|canvas| canvas.set_opacity(alpha), |recorder| recorder.style.opacity = alpha);
     }
 
     /// Writes a text, its vertical middle at `y`.
@@ -381,26 +338,16 @@ impl Surface {
         self.write(text, point(left, y + TEXT_SHIFT), font, ink, Some(ground));
     }
     fn write(&self, text: &str, at: Point, font: &str, ink: &Ink, halo: Option<&Ink>) {
-        let write = |context: &CanvasRenderingContext2d| {
-            context.set_font(font);
-            if let Some(halo) = halo {
-                context.set_stroke_style_str(halo.css());
-                context.set_line_width(HALO);
-                let _ = context.stroke_text(text, at.x, at.y);
-            }
-            context.set_fill_style_str(ink.css());
-            let _ = context.fill_text(text, at.x, at.y);
-        };
+        let write = |canvas: &dyn Canvas| canvas.text(text, at, font, ink, halo.map(|ink| (ink, HALO)));
         self.call(write, |recorder| recorder.text(text, at, Font::of_css(font), ink, halo));
     }
     /// How wide a text is.
     pub fn width_of(&self, text: &str, font: &str) -> f64 {
-        let Target::Canvas(context, _) = &self.target else { return Font::of_css(font).exact_width(text) };
+        let Some(canvas) = self.target() else { return Font::of_css(font).exact_width(text) };
         if let Some(width) = self.widths.borrow().get(font).and_then(|texts| texts.get(text)) {
             return *width;
         }
-        context.set_font(font);
-        let width = context.measure_text(text).map_or(0.0, |metrics| metrics.width());
+        let width = canvas.width_of(text, font);
         let mut widths = self.widths.borrow_mut();
         if !widths.contains_key(font) {
             widths.insert(font.to_owned(), BTreeMap::new());

@@ -10,6 +10,7 @@ const BASELINE: f64 = 0.3;
 
 /// A picture as shapes, from back to front. All lengths are in its CSS pixels.
 pub struct Recording {
+    /// Its width and height.
     pub size: Point,
     pub(super) shapes: Vec<Shape>,
 }

@@ -4,6 +4,7 @@ use super::HALO;
 use super::recording::{Form, Recording, Segment, Shape, Text};
 use crate::geometry::{Point, Rect, point};
 use crate::palette::Ink;
+use netsplit_text::markup;
 
 /// For a file, which is opened on machines without the site's typeface.
 const FONTS: &str = "Inter, 'Segoe UI', Helvetica, Arial, sans-serif";
@@ -11,10 +12,24 @@ const FONTS: &str = "Inter, 'Segoe UI', Helvetica, Arial, sans-serif";
 impl Recording {
     /// A file of its own, in the colours that it was painted in.
     pub fn svg_file(&self, background: &Ink) -> String {
+        self.file(background, "", "")
+    }
+
+    /// The same with a title for screen readers, and with texts that appear when the pointer rests on their places.
+    pub fn titled_svg_file(&self, background: &Ink, title: &str, tooltips: &[(Point, String)]) -> String {
+        let mut targets = String::new();
+        for (at, text) in tooltips {
+            let circle = format!("cx=\"{}\" cy=\"{}\" r=\"6\" pointer-events=\"all\"", number(at.x), number(at.y));
+            targets += &format!("<g><title>{}</title><circle {circle}/></g>\n", markup(text));
+        }
+        self.file(background, &format!("<title>{}</title>\n", markup(title)), &targets)
+    }
+
+    fn file(&self, background: &Ink, before: &str, after: &str) -> String {
         let (width, height) = (number(self.size.x), number(self.size.y));
         let background = format!("<rect width=\"{width}\" height=\"{height}\" fill=\"{}\"/>\n", background.css());
         let attributes = format!("width=\"{width}\" height=\"{height}\" font-family=\"{FONTS}\"");
-        self.svg(&attributes, &(background + &self.elements(self)))
+        self.svg(&attributes, &[before, &background, &self.elements(self), after].concat())
     }
 
     /// An element for a page of the site, whose theme and typeface it follows. `dark` is the same picture in the dark theme.
@@ -78,14 +93,9 @@ fn element(shape: &Shape, dark: &Shape) -> String {
 fn text_element(text: &Text, paint: &str) -> String {
     let [x, y, size, length] = [text.start.x, text.start.y, text.size, text.width].map(number);
     let weight = if text.is_bold { " font-weight=\"600\"" } else { "" };
-    // XML allows no control characters, not even escaped.
-    let words = text.text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace(is_forbidden, " ");
+    let words = markup(&text.text);
     let fit = format!("textLength=\"{length}\" lengthAdjust=\"spacingAndGlyphs\"");
     format!("<text x=\"{x}\" y=\"{y}\" font-size=\"{size}\"{weight} {fit} {paint}>{words}</text>\n")
-}
-
-fn is_forbidden(letter: char) -> bool {
-    letter.is_control() || matches!(letter, '\u{fffe}' | '\u{ffff}')
 }
 
 /// The page's switches choose between two colours (`www/styles/tokens.css`).

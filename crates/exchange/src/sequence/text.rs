@@ -1,5 +1,7 @@
 //! Fits texts into a width. A file cannot know its reader's fonts, so widths are estimated for the widest usual one.
 
+use netsplit_text::words::whole_words;
+
 /// A font of `sequence.css`.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Font {
@@ -22,13 +24,6 @@ fn letter_width(letter: char, is_bold: bool, is_monospace: bool) -> f64 {
         'A'..='Z' => 0.7 * weight,
         _ => 0.62 * weight,
     }
-}
-
-/// The text before a position, without the word or the number that a cut there would split.
-pub fn whole_words(text: &str, end: usize) -> &str {
-    let is_in_word = |letter: char| (letter.is_alphanumeric() && letter < '\u{2e80}') || matches!(letter, '_' | '.');
-    let (kept, rest) = text.split_at(end);
-    if rest.starts_with(is_in_word) { kept.trim_end_matches(is_in_word) } else { kept }
 }
 
 impl Font {

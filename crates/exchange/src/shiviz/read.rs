@@ -116,7 +116,6 @@ pub fn read_log(text: &str, parser: Option<&str>, delimiter: Option<&str>) -> Re
 
 /// With lines that end as a browser's text field has them end.
 fn unix(text: &str) -> Cow<'_, str> {
-    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     if text.contains('\r') { text.replace("\r\n", "\n").replace('\r', "\n").into() } else { text.into() }
 }
 

@@ -2,11 +2,14 @@
 
 use super::calls::{Call, Pairing};
 use super::notation::Notation;
-use super::source::{LONGEST_FILE, Mistake, Position, Source};
+use super::source::{Mistake, Position, Source};
 use super::{Format, Names, jepsen, maps};
 use std::collections::BTreeSet;
 use std::fmt;
-use std::io::BufRead;
+use std::io::{BufRead, BufReader, Read};
+
+/// The number of bytes that tell the formats apart.
+const BEGINNING: u64 = 1 << 10;
 
 /// What was in a file.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -54,14 +57,14 @@ impl Contents {
 
 impl Pairing {
     /// Takes in a file, in the format that it looks like if none is given.
-    pub fn read(&mut self, format: Option<Format>, from: impl BufRead) -> Result<(), Mistake> {
-        let unreadable = |error| Mistake::unreadable(Position::START, &error);
-        let mut from = netsplit_text::reader(from, LONGEST_FILE).map_err(unreadable)?;
-        let format = match format {
-            Some(format) => format,
-            None => detect(from.fill_buf().map_err(unreadable)?),
-        };
-        let source = Source::new(from);
+    pub fn read(&mut self, format: Option<Format>, mut from: impl BufRead) -> Result<(), Mistake> {
+        let mut beginning = Vec::new();
+        let read = from.by_ref().take(BEGINNING).read_to_end(&mut beginning);
+        read.map_err(|error| Mistake::unreadable(Position::START, &error))?;
+        let format = format.unwrap_or_else(|| detect(&beginning));
+        // Boxed, so that the readers are compiled once.
+        let whole: Box<dyn Read + '_> = Box::new(beginning.as_slice().chain(from));
+        let source = Source::new(BufReader::with_capacity(1 << 16, whole));
         match format {
             Format::Edn => maps::read(source, Notation::Edn, self),
             Format::Jepsen => jepsen::read(source, self),

@@ -102,7 +102,7 @@ pub(crate) fn open_files(app: &App, mut files: Vec<File>) {
 /// The name of the main file, which is the one that loads most of the others, and the program. A browser does not tell
 /// the folders of files, so one is found by its name alone.
 fn bundled(files: Vec<(String, Vec<u8>)>) -> Result<Option<(String, Vec<u8>)>, ErrorMessage> {
-    let files: Vec<_> = files.into_iter().map(|(name, bytes)| (name, netsplit_text::text(bytes))).collect();
+    let files: Vec<_> = files.into_iter().map(|(name, bytes)| (name, browser::text(&bytes))).collect();
     let read = |path: &str| Some(files.iter().find(|(name, _)| path.rsplit('/').next() == Some(name))?.1.clone());
     let mut largest: Option<(String, Vec<u8>)> = None;
     for (name, source) in files.iter().filter(|(name, _)| is_javascript(name)) {

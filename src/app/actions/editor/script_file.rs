@@ -70,7 +70,8 @@ async fn text_of(file: &File) -> Result<String, ErrorMessage> {
     if file.size() > LARGEST {
         return Err(too_large(file, LARGEST));
     }
-    files::text(browser::bytes_of(file).await.ok_or_else(|| unreadable(file))?).ok_or_else(|| not_text(file))
+    let bytes = browser::bytes_of(file).await.ok_or_else(|| unreadable(file))?;
+    browser::exact_text(&bytes).and_then(|text| files::editable(&text)).ok_or_else(|| not_text(file))
 }
 
 /// Opens a scenario file or a lesson that was dropped on the page.

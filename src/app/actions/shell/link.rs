@@ -143,7 +143,7 @@ pub(crate) fn copy_embed(app: &App) {
     copy_with(app, word::EMBED_COPIED, |link| {
         let (page, run) = link.split_once('#').unwrap_or((link, ""));
         let page = page.split('?').next().unwrap_or(page);
-        let title = browser::document().title().replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;");
+        let title = netsplit_text::markup(&browser::document().title());
         let how = r#"width="640" height="560" style="max-width:100%;box-sizing:border-box" loading="lazy" allow="clipboard-write""#;
         format!("<iframe src=\"{page}?{EMBED}#{run}\" title=\"{title}\" {how}></iframe>")
     });

@@ -102,19 +102,19 @@ fn save(app: &App, kind: Kind, in_view: bool, told: UseStateHandle<Option<String
         true => app.stage().borrow().events_in_view(&app.state()),
         false => 0..u32::MAX,
     };
-    let export = app.change(|state| state.run.export(kind.format(), wanted.clone()));
+    let (text, events) = app.change(|state| state.run.export(kind.format(), wanted.clone()));
     let whole = wanted.end.min(app.state().run.cursor().events);
     let name = app.state().run.file_name();
-    let (from, to) = (export.events.start, export.events.end);
+    let (from, to) = (events.start, events.end);
     let said = language.pick(if to < whole { word::saved_in_part(from, to) } else { word::saved(from, to) });
     match kind {
         Kind::Text(format) => {
-            browser::save(&format!("{name}.{}", format.ending()), format.media_type(), &export.text);
+            browser::save(&format!("{name}.{}", format.ending()), format.media_type(), &text);
             told.set(Some(said));
         }
         // The dialog would cover a remark.
         Kind::Png => wasm_bindgen_futures::spawn_local(async move {
-            let is_saved = browser::save_png(&format!("{name}.png"), &export.text).await;
+            let is_saved = browser::save_png(&format!("{name}.png"), &text).await;
             told.set(Some(if is_saved { said } else { language.of(word::PNG_NOT_SAVED).to_owned() }));
         }),
     }

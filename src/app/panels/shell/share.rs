@@ -14,8 +14,9 @@ use crate::app::stage::strip;
 use crate::app::state::shell::address::Encoded;
 use crate::app::state::shell::command::Command;
 use crate::app::state::shell::ui::Dialog;
+use crate::canvas::{self, OnCanvas};
 use crate::locale::word;
-use netsplit_draw::{Palette, Surface};
+use netsplit_draw::Surface;
 use netsplit_text::{Words, words};
 use yew::prelude::*;
 
@@ -126,10 +127,9 @@ fn save_scenario(app: &App) {
 
 /// Saves the large picture as it is shown, with enough pixels for a slide.
 fn save_png(app: &App) {
-    let palette = Palette::read();
-    let canvas = |(width, height): (f64, f64)| {
-        Surface::detached((width, height), PNG_SIDE / width.max(height), &palette.surface)
-    };
+    let palette = canvas::palette();
+    let canvas =
+        |(width, height): (f64, f64)| canvas::detached((width, height), PNG_SIDE / width.max(height), &palette.surface);
     if drawing::save_png(app, |app| app.remark(SAVED)) {
         return;
     }
@@ -143,7 +143,7 @@ fn save_svg(app: &App) {
     if drawing::save_svg(app) {
         return app.remark(SAVED);
     }
-    let palette = Palette::read();
+    let palette = canvas::palette();
     let copy = app.stage().borrow_mut().copy_picture(&app.state(), &palette, |size| Some(Surface::recorder(size)));
     let Some(copy) = copy else { return app.remark(NO_PICTURE) };
     browser::save(&picture_name(app, "svg"), "image/svg+xml", &copy.take_recording().svg_file(&palette.surface));

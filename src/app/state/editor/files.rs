@@ -1,9 +1,8 @@
 //! Scripts as files: their text, their name, and how they differ from scenario files.
 
-/// The text of a file, with the line ends that a text field has. Nothing if it is neither UTF-8 nor UTF-16.
-pub(crate) fn text(bytes: Vec<u8>) -> Option<String> {
-    let text = String::from_utf8(netsplit_text::decode(bytes)).ok().filter(|text| !text.contains('\0'))?;
-    Some(with_line_feeds(&text))
+/// A file's text with the line ends that a text field has. Nothing for a binary file.
+pub(crate) fn editable(text: &str) -> Option<String> {
+    (!text.contains('\0')).then(|| with_line_feeds(text))
 }
 
 /// The text as a text field returns it: every line ends in a line feed.
@@ -34,11 +33,8 @@ mod tests {
 
     #[test]
     fn files_of_other_systems_open_and_binary_ones_do_not() {
-        let utf16 = "\u{feff}// 票\r\nx".encode_utf16().flat_map(u16::to_le_bytes).collect();
-        assert_eq!(text(utf16).as_deref(), Some("// 票\nx"));
-        assert_eq!(text(b"\xef\xbb\xbfa\rb".to_vec()).as_deref(), Some("a\nb"));
-        assert_eq!(text(b"// \xd6\xd0\xce\xc4".to_vec()), None);
-        assert_eq!(text(b"PK\x03\x04\0\0".to_vec()), None);
+        assert_eq!(editable("// 票\r\na\rb").as_deref(), Some("// 票\na\nb"));
+        assert_eq!(editable("PK\x03\x04\0\0"), None);
     }
 
     #[test]

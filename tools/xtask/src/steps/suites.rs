@@ -8,7 +8,7 @@ use super::later::{LONG, SLOW};
 use super::lints::clippy;
 use super::{Action, Step};
 use crate::args::TestOptions;
-use crate::builds::{Build, Engine, cargo_test, cargo_test_of, test_page};
+use crate::builds::{Build, Engine, PAGE_PACKAGES, cargo_test, cargo_test_of, test_page};
 use crate::project::{PEER_BENCHES, Project, entries};
 use crate::setup::Need;
 use crate::tier::Tier;
@@ -33,7 +33,7 @@ pub const SUITES: &[Step] = &[
         "page-native",
         "the page's state and drawings, natively",
         NATIVE,
-        Action::Tests(|project, options| Ok(of_package(project, options, "netsplit-page")), counts::libtest),
+        Action::Tests(|project, options| Ok(of_packages(project, options, &PAGE_PACKAGES)), counts::libtest),
     )
     .in_tier(Tier::All),
     Step::new(
@@ -176,14 +176,14 @@ pub const SUITES: &[Step] = &[
         "twin",
         "our Raft and our checkers agree with other implementations",
         NATIVE,
-        Action::Tests(|project, options| Ok(of_package(project, options, "netsplit-twin")), counts::libtest),
+        Action::Tests(|project, options| Ok(of_packages(project, options, &["netsplit-twin"])), counts::libtest),
     )
     .in_tier(Tier::Long),
     Step::new(
         "own-protocol",
         "the example of somebody else's protocol hunts in its tests",
         NATIVE,
-        Action::Tests(|project, options| Ok(of_package(project, options, "token")), counts::libtest),
+        Action::Tests(|project, options| Ok(of_packages(project, options, &["token"])), counts::libtest),
     )
     .in_tier(Tier::Long),
     Step::new(
@@ -331,8 +331,8 @@ fn of_language(project: &Project, options: &TestOptions, language: &str) -> Comm
     shortened(command, options)
 }
 
-fn of_package(project: &Project, options: &TestOptions, package: &str) -> Command {
-    let mut command = cargo_test_of(project, [package]);
+fn of_packages(project: &Project, options: &TestOptions, packages: &[&str]) -> Command {
+    let mut command = cargo_test_of(project, packages);
     command.args(&options.filter);
     sampled(command, options)
 }

@@ -72,11 +72,6 @@ impl Columns<'_> {
             .chain(self.written.iter().copied())
             .collect()
     }
-
-    /// Words that the table's headings may have.
-    pub fn likely_headings(&self) -> Vec<&str> {
-        [&self.all()[..], NAMES, MAILS, LINKS, IDS].concat()
-    }
 }
 
 /// Reads a table.

@@ -1,9 +1,9 @@
 //! Cuts a table's text into records and cells, and finds its separator.
 
 use super::vocabulary::{NAMES, mentions};
-use crate::grade::cells::SEPARATORS;
 use crate::grade::feedback::without_feedback;
 use crate::grade::links::has_link;
+use netsplit_text::csv::SEPARATORS;
 use std::ops::Range;
 
 /// A line of a table, or several if a cell has line breaks.

@@ -20,7 +20,7 @@ impl Painter<'_> {
             .collect();
         for wanted in std::iter::once(None).chain((0..self.palette.tones.len()).map(Some)) {
             self.add_shapes(self.view.shown().filter(|node| tones[node.index()] == wanted));
-            self.surface.fill(&wanted.map_or_else(|| self.palette.shaded(), Ink::fill));
+            self.surface.fill(&wanted.map_or_else(|| self.palette.shaded(), |tone| self.palette.fill(tone).clone()));
             self.surface.stroke(&self.palette.tones[wanted.unwrap_or(0)], 1.0);
         }
         self.add_shapes(self.view.shown().filter(|node| standing(node) == Standing::Leading));
@@ -57,7 +57,7 @@ impl Painter<'_> {
         let radius = self.view.radius();
         for (now, name) in self.glance.now.nodes().iter().zip(self.glance.names()).take(self.view.seated()) {
             let Some(at) = self.view.rect(now.id).map(|rect| rect.middle) else { continue };
-            let ink = if tones[now.id.index()].is_some() { &Ink::on_fill() } else { &self.palette.text };
+            let ink = if tones[now.id.index()].is_some() { &self.palette.on_fill } else { &self.palette.text };
             if now.manner != Manner::Honest {
                 self.mask(at, radius * 1.1, &self.palette.danger, &self.palette.surface);
             } else if now.condition == Condition::Paused {

@@ -83,6 +83,9 @@ impl SpaceTimeView {
     /// Keeps the range and the folds right for the run as it is.
     pub(super) fn keep_fit(&mut self, glance: &Glance) {
         let (session, trace) = (glance.session, glance.session.trace());
+        if self.printed.is_some() {
+            return;
+        }
         if glance.contrast.is_some() {
             // One run may be busy where the other is idle.
             self.fit.release();

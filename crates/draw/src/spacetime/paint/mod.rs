@@ -26,8 +26,7 @@ impl SpaceTimeView {
     pub fn paint(&self, surface: &Surface, palette: &Palette, glance: &Glance) {
         surface.begin();
         surface.turn(self.showing.vertical);
-        let (session, now) = (glance.session, glance.now.cursor().time);
-        let field = self.field(session.trace(), session.recorded_until().max(now));
+        let field = self.field(glance.session.trace(), self.drawn_until(glance));
         let painter = Painter { view: self, surface, palette, glance, field };
         let ruler = painter.ruler();
         ruler.clip(|| {
@@ -57,7 +56,9 @@ impl SpaceTimeView {
         painter.marks();
         painter.parting();
         painter.names();
-        painter.cursor();
+        if self.printed.is_none() {
+            painter.cursor();
+        }
         painter.break_lengths();
         surface.upright(|| {
             painter.labels();
@@ -84,6 +85,7 @@ impl Painter<'_> {
     /// Beside another run, between two events, or in a tinted future, what is yet to come is compared as well.
     fn fades_future(&self) -> bool {
         self.glance.contrast.is_none()
+            && self.view.printed.is_none()
             && self.view.pair.is_none()
             && !(self.field.has_steps && self.view.cone.is_some())
     }

@@ -3,7 +3,8 @@
 use super::FIGURE;
 use crate::app::browser;
 use crate::app::handle::App;
-use netsplit_draw::{Font, Palette};
+use crate::canvas;
+use netsplit_draw::Font;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 
@@ -33,12 +34,12 @@ fn svg() -> Option<String> {
     let shown = browser::document().get_element_by_id(FIGURE)?;
     let length = |name: &str| shown.get_attribute(name)?.parse::<f64>().ok();
     let (figure_width, figure_height) = (length("data-width")?, length("data-height")?);
-    let caption = shown.get_attribute("data-caption").unwrap_or_default().replace('&', "&amp;").replace('<', "&lt;");
+    let caption = netsplit_text::markup(&shown.get_attribute("data-caption").unwrap_or_default());
     let width = figure_width.max(Font::Small.width(&caption) * 1.4).ceil() + 2.0 * MARGIN;
     let baseline = figure_height + 2.0 * MARGIN;
     let height = if caption.is_empty() { baseline } else { baseline + MARGIN };
     let [outer_width, outer_height] = [width, height].map(|side| (side * SIDE / width.max(height)).round());
-    let palette = Palette::read();
+    let palette = canvas::palette();
     let (background, ink) = (palette.surface.css(), palette.text.css());
     // XML does not know this entity of HTML.
     let figure = with_styles(&shown)?.inner_html().replace("&nbsp;", "&#160;");

@@ -16,7 +16,7 @@ use crate::app::state::searches::breakpoints::Breakpoints;
 use milestones::Milestones;
 pub(crate) use moves::Undone;
 use netsplit_draw::{CutLine, Language, Showing};
-use netsplit_exchange::{Export, ExportFormat};
+use netsplit_exchange::{ExportFormat, Extent};
 use netsplit_program::EventCode;
 use netsplit_protocols::{About, Role};
 use netsplit_run::branches::Branches;
@@ -276,9 +276,13 @@ impl CurrentRun {
     pub fn playing(&self) -> bool {
         self.playing
     }
-    /// Writes a stretch of the run in the format of another tool.
-    pub fn export(&mut self, format: ExportFormat, events: Range<u32>) -> Export {
-        netsplit_exchange::export(&mut *self.session, format, events)
+    /// Writes a stretch of the run in the format of another tool. Returns the file, and the events in it.
+    pub fn export(&mut self, format: ExportFormat, events: Range<u32>) -> (String, Range<u32>) {
+        // The page holds an export in its memory.
+        let extent = Extent { has_bodies: false, most_bytes: 256 << 20 };
+        let mut bytes = Vec::new();
+        let written = netsplit_exchange::export(&mut *self.session, format, events, extent, None, &mut bytes);
+        (String::from_utf8(bytes).expect("every format is text"), written.expect("writing to memory cannot fail"))
     }
     /// The run as a scenario file, with all that was done to it in its timeline.
     pub fn scenario_file(&self) -> String {

@@ -1,4 +1,4 @@
-//! Keeps text from becoming a formula in a spreadsheet. Students fill in cells, and our reasons quote their code.
+//! Keeps text from becoming a formula in a spreadsheet. Cells hold names and code that other people wrote.
 
 /// What may stand between cells.
 pub const SEPARATORS: [char; 4] = [',', ';', '\t', '|'];
@@ -35,9 +35,9 @@ fn is_harmless(text: &str) -> bool {
     rest.trim_start_matches(['%', ']', '}', ' ']).chars().next().is_none_or(ends_cell)
 }
 
-/// A guarded text in one line, as a cell between commas.
-pub fn csv(text: &str) -> String {
-    let text = guarded(&netsplit_text::line(text));
+/// A guarded text in one line, as a cell between commas (RFC 4180).
+pub fn cell(text: &str) -> String {
+    let text = guarded(&crate::line(text));
     if text.starts_with('\'') || text.contains([',', '"']) {
         format!("\"{}\"", text.replace('"', "\"\""))
     } else {
