@@ -289,10 +289,9 @@ fn take(step: &Step, run: &mut Box<dyn Session>) -> Result<Value, JsError> {
     let end = session.cursor().time + LONGEST_STEP;
     lesson::take(step, run, end)?;
     let session = &**run;
-    let answers =
-        answers.iter().zip(lesson::right(step, session)).zip(&step.answers).map(|((text, right), answer)| {
-            let why = answer.explanation.as_ref().filter(|_| !right).map(|why| pair(&direction.say(why, session)));
-            json!({ "text": pair(text), "right": right, "why": why })
-        });
+    let answers = answers.iter().zip(lesson::right(step, session)).zip(&step.answers).map(|((text, right), answer)| {
+        let why = answer.explanation.as_ref().filter(|_| !right).map(|why| pair(&direction.say(why, session)));
+        json!({ "text": pair(text), "right": right, "why": why })
+    });
     Ok(json!({ "text": text, "answers": answers.collect::<Value>() }))
 }

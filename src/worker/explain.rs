@@ -31,9 +31,7 @@ pub fn explain_link(task: &ExplainTask, tell: &mut dyn FnMut(ExplainNews)) -> Op
     let failure = Failure::named(&*session, name)?;
     let Bilingual { en, zh } = contradiction_of(&failure);
     tell(ExplainNews::Contradiction { en, zh });
-    Some(explain(&mut *session, &failure, original.as_ref(), None, &mut |percent| {
-        tell(ExplainNews::Percent(percent))
-    }))
+    Some(explain(&mut *session, &failure, original.as_ref(), None, &mut |percent| tell(ExplainNews::Percent(percent))))
 }
 
 #[cfg(test)]

@@ -23,9 +23,9 @@ pub(crate) use explain::{ExplainNews, ExplainTask, explain_link};
 pub(crate) use find::{ChangeNews, notes_without_find};
 pub(crate) use grade::{BatchResult, GradeTask, Graded};
 pub(crate) use news::News;
+pub(crate) use retest::{RetestAnswer, RetestNews, RetestStage, RetestTask, RetestVerdict};
 pub(crate) use search_report::{Exploration, Extent, FoundRun, Limits, Scope, SearchReport};
 pub(crate) use task::Task;
-pub(crate) use retest::{RetestAnswer, RetestNews, RetestStage, RetestTask, RetestVerdict};
 pub(crate) use test_outcome::TestOutcome;
 
 use js_sys::{Function, JsString};

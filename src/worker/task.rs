@@ -67,7 +67,11 @@ impl Task {
             Task::Hunt { scenario, .. } | Task::Explore { scenario, .. } => named(&file::parse(scenario).ok()?)?.digest,
             Task::Explain(task) => named(&task.link.scenario)?.digest,
             Task::Grade(task) => {
-                if let Answer::Program { digest, .. } = task.answer { Some(digest) } else { None }
+                if let Answer::Program { digest, .. } = task.answer {
+                    Some(digest)
+                } else {
+                    None
+                }
             }
             Task::Retest(task) => named(&task.changed)?.digest,
             Task::Judge { .. } | Task::HuntBug { .. } | Task::SearchChange { .. } | Task::WriteNotes { .. } => None,

@@ -5,7 +5,7 @@ use crate::assumptions::{Assumption, Breach, breaches, is_taken_over};
 use crate::flaws::{self, Flaw};
 use crate::transcript::{Summary, summary};
 use crate::{dropped, why};
-use netsplit_histories::verdict::{Budget, Level};
+use netsplit_histories::verdict::Budget;
 use netsplit_run::transactions::PROMISED;
 use netsplit_run::verdicts::{Judged, as_judged, judge_by};
 use netsplit_run::{Expectation, Session};
@@ -132,7 +132,6 @@ impl Conclusion {
         let history = || as_judged(session.scenario(), session.history());
         let judged = promises.filter_map(|level| judge_by(session.about(), &history(), level, budget));
         let mut flaws = Vec::from_iter(judged.filter_map(|judged| flaws::broken_promise(session, &judged)));
-        flaws.extend(flaws::broken_causal_convergence(session, budget));
         flaws.extend(flaws::broken_isolation(session, budget));
         flaws.retain(|(_, flaw)| flaw.is_failure());
         (!flaws.is_empty()).then(|| Conclusion::new(session, flaws))
@@ -216,7 +215,6 @@ impl Conclusion {
         match self.failures().next()? {
             Flaw::Invariant(name) => Some(name),
             Flaw::Consistency(level) => Some(level.name()),
-            Flaw::CausalConvergence => Some(netsplit_histories::causal::CONVERGENCE),
             Flaw::Isolation => Some(PROMISED.name()),
             Flaw::ScriptIsolation(isolation) => Some(isolation.name()),
             Flaw::Deadlock => Some(why::DEADLOCK),
@@ -251,12 +249,9 @@ impl Conclusion {
 
 /// Whether an expectation says that the run has this flaw.
 fn announces(expectation: &Expectation, flaw: &Flaw) -> bool {
-    fn implies(stronger: Level, weaker: Level) -> bool {
-        stronger == weaker || stronger.implies().iter().any(|next| implies(*next, weaker))
-    }
     match (expectation, flaw) {
         (Expectation::Violated(expected), Flaw::Invariant(name)) => expected == name,
-        (Expectation::Consistent(expected, false), Flaw::Consistency(promise)) => implies(*promise, *expected),
+        (Expectation::Consistent(expected, false), Flaw::Consistency(promise)) => promise.is_at_least(*expected),
         _ => false,
     }
 }

@@ -123,7 +123,7 @@ fn other_hit(
     if fault.aim.nodes != twin.aim.nodes {
         return Some(told!("hits another node", "命中了另一个节点"));
     }
-    if !matches!(fault.kind, InterventionKind::Crash | InterventionKind::Wipe | InterventionKind::Pause) {
+    if !fault.kind.stops_node() {
         return None;
     }
     // What a node loses depends on how far it has come. Inputs that only the new code has do not count.

@@ -15,7 +15,7 @@ pub(crate) fn at_paused_nodes(session: &dyn Session) -> Option<String> {
         let condition = conditions.entry(node).or_insert(Condition::Up);
         match (trace.faults().get(index as usize)?.kind, *condition) {
             (InterventionKind::Invoke, Condition::Paused) => dropped.push((event, node)),
-            (InterventionKind::Crash | InterventionKind::Wipe, _) => *condition = Condition::Down,
+            (kind, _) if kind.is_crash() => *condition = Condition::Down,
             (InterventionKind::Pause, Condition::Up) => *condition = Condition::Paused,
             (InterventionKind::Resume, Condition::Paused) | (InterventionKind::Restart, Condition::Down) => {
                 *condition = Condition::Up;

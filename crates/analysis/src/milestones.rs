@@ -107,7 +107,7 @@ fn is_repair(fault: &FaultRow) -> bool {
 /// Tells the faults that stop nodes, or else those of the last kind.
 fn fault_label(session: &dyn Session, group: &[&FaultRow]) -> Bilingual {
     use InterventionKind::*;
-    let main = group.iter().find(|it| matches!(it.kind, Crash | Wipe | Restart)).unwrap_or(&group[group.len() - 1]);
+    let main = group.iter().find(|it| it.kind.is_crash() || it.kind == Restart).unwrap_or(&group[group.len() - 1]);
     let alike: Vec<_> = group.iter().filter(|it| it.kind == main.kind).collect();
     let mut nodes: Vec<NodeId> = alike.iter().flat_map(|it| it.aim.nodes.iter().copied()).collect();
     nodes.sort();

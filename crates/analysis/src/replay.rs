@@ -79,7 +79,7 @@ impl Replay {
 pub fn track_down(down: &mut BTreeMap<NodeId, InterventionKind>, fault: &FaultRow) {
     for node in &fault.aim.nodes {
         match fault.kind {
-            InterventionKind::Crash | InterventionKind::Wipe => _ = down.insert(*node, InterventionKind::Restart),
+            kind if kind.is_crash() => _ = down.insert(*node, InterventionKind::Restart),
             InterventionKind::Pause => _ = down.entry(*node).or_insert(InterventionKind::Resume),
             kind if down.get(node) == Some(&kind) => _ = down.remove(node),
             _ => {}

@@ -351,7 +351,7 @@ fn judged(session: &dyn Session) -> Vec<String> {
         }
     };
     let (mut lines, mut implied) = (Vec::new(), Vec::new());
-    for level in Level::ALL {
+    for level in Level::USUAL {
         let judged = if implied.contains(&level) {
             Some(Judged { level, verdict: Verdict::Holds { order: None } })
         } else {

@@ -3,9 +3,7 @@
 mod told;
 
 use netsplit_analysis::flaws::flaws;
-use netsplit_analysis::why::{
-    Failure, Sentence, Step, Story, all_needed, contradiction_of, explain, steps,
-};
+use netsplit_analysis::why::{Failure, Sentence, Step, Story, all_needed, contradiction_of, explain, steps};
 use netsplit_run::link::decode;
 use netsplit_run::{Progress, Scenario, Session, file, gallery, open, open_link};
 use netsplit_sim::trace::{Fate, What};

@@ -56,7 +56,11 @@ fn with(protocol: &str, config: &str) -> Scenario {
 fn never_fails(counts: &BTreeMap<Level, Count>, level: Level) {
     let Count { held, failed, unknown } = counts[&level];
     assert!(failed == 0 && held > SEEDS / 2, "{level:?}: {held} held, {failed} failed, of {unknown} nobody knows");
-    level.implies().iter().filter(|weaker| counts[weaker].held > 0).for_each(|weaker| never_fails(counts, *weaker));
+    level
+        .implies()
+        .iter()
+        .filter(|weaker| counts.get(weaker).is_some_and(|it| it.held > 0))
+        .for_each(|weaker| never_fails(counts, *weaker));
 }
 
 /// Of each of these levels a run is found that does not keep it.

@@ -31,11 +31,21 @@ pub enum Level {
     WritesFollowReads,
     /// Once nobody writes and all is delivered, all read the same (Terry et al. 1995).
     Convergent,
+    /// One order of all writes explains every read, given its causes (Bouajjani et al. 2017). Neither it nor [`Level::Causal`] implies
+    /// the other.
+    CausalConvergence,
 }
 
 impl Level {
-    /// All, the strongest first.
-    pub const ALL: [Level; 8] = [
+    /// All. None comes before one that implies it.
+    pub const ALL: [Level; 9] = {
+        let mut all = [Level::CausalConvergence; 9];
+        all.split_at_mut(8).0.copy_from_slice(&Level::USUAL);
+        all
+    };
+
+    /// Those by which every store is judged, whatever it promises. The strongest is first.
+    pub const USUAL: [Level; 8] = [
         Level::Linearizable,
         Level::Sequential,
         Level::Causal,
@@ -57,6 +67,7 @@ impl Level {
             Level::MonotonicWrites => "monotonic-writes",
             Level::WritesFollowReads => "writes-follow-reads",
             Level::Convergent => "convergent",
+            Level::CausalConvergence => "causal-convergence",
         }
     }
 
@@ -73,11 +84,16 @@ impl Level {
     pub fn implies(self) -> &'static [Level] {
         match self {
             Level::Linearizable => &[Level::Sequential],
-            Level::Sequential => &[Level::Causal],
+            Level::Sequential => &[Level::Causal, Level::CausalConvergence],
             Level::Causal => {
                 &[Level::ReadYourWrites, Level::MonotonicReads, Level::MonotonicWrites, Level::WritesFollowReads]
             }
             _ => &[],
         }
+    }
+
+    /// Whether it is `other`, or implies it in some steps.
+    pub fn is_at_least(self, other: Level) -> bool {
+        self == other || self.implies().iter().any(|weaker| weaker.is_at_least(other))
     }
 }

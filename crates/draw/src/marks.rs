@@ -1,7 +1,6 @@
 //! The marks that mean the same in every drawing: a value, a lost message, a node that is down, and a partition.
 
 use super::geometry::{Point, Rect, point};
-use super::palette::Ink;
 use super::{Palette, Surface, signs};
 
 /// How long a tooth of a partition's break is, and how far it stands out, in pixels.

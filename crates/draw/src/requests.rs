@@ -2,7 +2,6 @@
 
 use super::Asked;
 use super::phrase::first_value;
-use super::refusals::with_refusals;
 use netsplit_analysis::picture::Request;
 use netsplit_sim::Time;
 use netsplit_sim::card::{Item, Row, Value, words};
@@ -13,7 +12,6 @@ pub fn client_rows(request: Option<&Request>, time: Time, asked: &Asked) -> [Row
         return [Row::new(words("request", "请求"), []), Row::new(words("answer", "响应"), [])];
     };
     let mut answer = request.answer_row(time);
-    answer.items = with_refusals(&answer.items);
     if let Some(verdict) = verdict(request, asked) {
         answer.items = vec![Item::group(answer.items.iter().take(1).flat_map(Item::parts).cloned().chain([verdict]))];
     }

@@ -167,7 +167,7 @@ fn downtimes(story: &Story<'_>, file: &mut File<'_>) -> io::Result<()> {
             continue;
         };
         match (fault.kind, &mut down[node.index()]) {
-            (InterventionKind::Crash | InterventionKind::Wipe, since @ None) => *since = Some(at),
+            (kind, since @ None) if kind.is_crash() => *since = Some(at),
             (InterventionKind::Restart, since) => spans.extend(since.take().map(|from| (*node, from, at))),
             _ => {}
         }

@@ -123,11 +123,6 @@ impl<'a> Story<'a> {
     pub(crate) fn name(&self, node: NodeId) -> &'a str {
         self.session.names().get(node.index()).map_or("?", String::as_str)
     }
-    /// The messages sent in it.
-    pub(crate) fn messages(&self) -> impl Iterator<Item = (MsgId, &'a MessageRow)> {
-        let trace = self.session.trace();
-        trace.messages_in(trace.sent_before(self.events.start)..trace.sent_before(self.events.end))
-    }
     pub(crate) fn outcome(&self, message: &MessageRow) -> Outcome {
         match message.fate {
             Fate::Delivered(event) if event.0 < self.events.end => Outcome::Arrived(event),

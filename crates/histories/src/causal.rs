@@ -29,9 +29,6 @@ pub fn judge(history: &[StoreOperation], budget: Budget) -> Verdict {
     judge_by(history, &refute, budget)
 }
 
-/// The name of causal convergence, as the command takes it. [`Level`](crate::verdict::Level) is released, and has no variant for it.
-pub const CONVERGENCE: &str = "causal-convergence";
-
 /// Whether one order of all writes explains every read, given the writes that are among its causes. Neither this model nor
 /// that of [`judge`] implies the other.
 pub fn judge_convergence(history: &[StoreOperation], budget: Budget) -> Verdict {

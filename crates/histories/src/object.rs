@@ -221,18 +221,6 @@ impl Object {
         }
     }
 
-    /// Judges a register or a store. It takes the histories that causal consistency takes.
-    pub(crate) fn judge_causal_convergence(
-        self,
-        initial: Option<&str>,
-        calls: &[Call],
-        budget: Budget,
-    ) -> Result<Verdict, Unfit> {
-        let (places, happened) = without_failed(calls);
-        let (key, history) = self.as_store(initial, Level::Causal, &happened)?;
-        Ok(store::judge_causal_convergence(&key, &history, budget).in_places(&places))
-    }
-
     /// What each key is at first, and the operations on keys, if a level can judge them.
     fn as_store(
         self,

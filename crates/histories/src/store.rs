@@ -25,15 +25,8 @@ pub fn judge(key: &Key, level: Level, history: &[StoreOperation], budget: Budget
         Level::MonotonicWrites => session::judge(Guarantee::MonotonicWrites, history, budget),
         Level::WritesFollowReads => session::judge(Guarantee::WritesFollowReads, history, budget),
         Level::Convergent => convergence::judge(history),
+        Level::CausalConvergence => causal::judge_convergence(history, budget),
     }
-}
-
-/// Judges [causal convergence](causal::judge_convergence), which is no [`Level`].
-pub(crate) fn judge_causal_convergence(key: &Key, history: &[StoreOperation], budget: Budget) -> Verdict {
-    if is_in_order(key, history, budget) {
-        return Verdict::Holds { order: None };
-    }
-    causal::judge_convergence(history, budget)
 }
 
 /// Whether one order that is soon found explains the history. Then causal consistency holds and all that it implies, and

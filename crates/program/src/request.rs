@@ -211,7 +211,7 @@ impl Answer {
             Answer::Workload(op, outcome) => outcome.describe(op),
         };
         let short = |text: &str| netsplit_wasi_types::shortened(text, 40);
-        vec![Item::no(Bilingual { en: short(&said.en), zh: short(&said.zh) })]
+        vec![Item::refusal(Bilingual { en: short(&said.en), zh: short(&said.zh) })]
     }
 }
 

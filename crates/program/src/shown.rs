@@ -2,7 +2,7 @@
 
 use crate::letter::{self, short};
 use netsplit_maelstrom::Body;
-use netsplit_sim::card::{Item, MOST_VALUES, Row, Topic, Value, with_term};
+use netsplit_sim::card::{Item, MOST_VALUES, Row, Topic, Value};
 use netsplit_sim::{Bilingual, Localise, Prominence, told};
 use netsplit_wasi_types::shortened;
 use serde_json::Value as Json;
@@ -237,7 +237,7 @@ impl LogEntry {
     fn value(&self) -> Value {
         match self.term {
             Some(term) if self.command.is_empty() => Value::new(format!("t{term}")),
-            Some(term) => with_term(Value::new(&self.command), term).detailed(told!("term {term}", "任期 {term}")),
+            Some(term) => Value::new(&self.command).in_term(term).detailed(told!("term {term}", "任期 {term}")),
             None => Value::new(&self.command),
         }
     }

@@ -206,32 +206,26 @@ impl Moved {
         Some(Planned { when: planned.when, what: self.intervention(&planned.what)? })
     }
     fn intervention(&self, what: &Intervention<Tree>) -> Option<Intervention<Tree>> {
-        Some(match what {
-            Intervention::Crash(target, mode) => Intervention::Crash(self.target(target)?, *mode),
-            Intervention::Restart(target) => Intervention::Restart(self.target(target)?),
-            Intervention::Wipe(target) => Intervention::Wipe(self.target(target)?),
-            Intervention::Pause(target) => Intervention::Pause(self.target(target)?),
-            Intervention::Resume(target) => Intervention::Resume(self.target(target)?),
-            Intervention::Fire(target, timer) => Intervention::Fire(self.target(target)?, timer.clone()),
-            Intervention::Clock(target, offset, drift) => Intervention::Clock(self.target(target)?, *offset, *drift),
-            Intervention::Turn(target, manner) => Intervention::Turn(self.target(target)?, *manner),
-            Intervention::Disk(target, span, lying) => Intervention::Disk(self.target(target)?, *span, *lying),
-            Intervention::Invoke(target, op) => Intervention::Invoke(self.target(target)?, self.operation(op)?),
-            Intervention::Cut(from, to) => Intervention::Cut(self.target(from)?, self.target(to)?),
-            Intervention::Mend(from, to) => Intervention::Mend(self.target(from)?, self.target(to)?),
-            Intervention::Relink(from, to, link) => Intervention::Relink(self.target(from)?, self.target(to)?, *link),
+        let mut what = what.clone();
+        match &mut what {
+            // A partition outlasts some of its nodes.
             Intervention::Partition(groups) => {
-                let group = |group: &Vec<Target>| group.iter().filter_map(|it| self.target(it)).collect::<Vec<_>>();
-                let left: Vec<_> = groups.iter().map(group).filter(|group| !group.is_empty()).collect();
-                (!left.is_empty()).then_some(Intervention::Partition(left))?
+                for group in groups.iter_mut() {
+                    *group = group.iter().filter_map(|it| self.target(it)).collect();
+                }
+                groups.retain(|group| !group.is_empty());
+                return (!groups.is_empty()).then_some(what);
             }
-            Intervention::Drop(name) => Intervention::Drop(self.message(*name)?),
-            Intervention::Duplicate(name) => Intervention::Duplicate(self.message(*name)?),
-            Intervention::Deliver(name) => Intervention::Deliver(self.message(*name)?),
-            Intervention::Damage(name) => Intervention::Damage(self.message(*name)?),
-            Intervention::Delay(name, by) => Intervention::Delay(self.message(*name)?, *by),
-            Intervention::Heal | Intervention::Network(_) | Intervention::Control(_) => what.clone(),
-        })
+            Intervention::Invoke(_, op) => *op = self.operation(op)?,
+            _ => {}
+        }
+        for target in what.targets_mut() {
+            *target = self.target(target)?;
+        }
+        if let Some(name) = what.message_mut() {
+            *name = self.message(*name)?;
+        }
+        Some(what)
     }
 
     pub fn workload(&self, workload: &Workload) -> Option<Workload> {

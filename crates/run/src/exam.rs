@@ -47,9 +47,9 @@ pub fn with_requests(scenario: &Scenario) -> Scenario {
     if !requests(&exam).is_empty() || text.replace("\r\n", "\n").contains(ADDED) {
         return scenario.clone();
     }
-    let (own, both) = (own_requests(scenario), format!("{}\n{text}", first.program.text));
+    let (own, both) = (own_requests(scenario), format!("{}\n{text}", first.text));
     let mut lines = BTreeMap::new();
-    for handler in &first.program.requests {
+    for handler in &first.requests {
         let sent: Vec<_> = own.iter().filter(|(op, _)| request_name(op) == handler.name).collect();
         let given = sent.first().and_then(|(op, _)| fields(op)).map(|it| it.keys().map(String::as_str).collect());
         let parameter = |field: &str| {

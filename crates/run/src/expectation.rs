@@ -89,6 +89,7 @@ pub fn model_title(level: Level) -> Words {
         Level::MonotonicWrites => words("Monotonic writes", "单调写"),
         Level::WritesFollowReads => words("Writes follow reads", "写跟随读"),
         Level::Convergent => words("Convergent", "收敛"),
+        Level::CausalConvergence => words("Causal convergence", "因果收敛"),
     }
 }
 

@@ -214,4 +214,9 @@ impl FaultKind {
     pub fn of(what: &Intervention<Tree>) -> Option<FaultKind> {
         of(what).family
     }
+
+    /// Whether a node stops working for a while.
+    pub fn stops_node(self) -> bool {
+        matches!(self, FaultKind::Crash | FaultKind::Wipe | FaultKind::Pause)
+    }
 }

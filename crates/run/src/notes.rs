@@ -76,9 +76,8 @@ impl<C> Notes<C> {
     /// # Errors
     /// Whatever is wrong with the first condition that cannot be read.
     pub fn read<D, E>(self, mut read: impl FnMut(C) -> Result<D, E>) -> Result<Notes<D>, E> {
-        let mut note = |Note { step, event, hash, changes }| {
-            Ok(Note { step: Step::read(step, &mut read)?, event, hash, changes })
-        };
+        let mut note =
+            |Note { step, event, hash, changes }| Ok(Note { step: Step::read(step, &mut read)?, event, hash, changes });
         let notes = self.notes.into_iter().map(&mut note).collect::<Result<_, E>>()?;
         let with_rule = match self.with_rule {
             Some(it) => Some(WithRule { scenario: it.scenario, note: note(it.note)? }),

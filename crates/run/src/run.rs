@@ -25,8 +25,8 @@ use netsplit_protocols::any::{
 use netsplit_protocols::{About, Cast};
 use netsplit_sim::trace::FaultRow;
 use netsplit_sim::{
-    Bilingual, EventId, Intervention, InterventionKind, MsgId, MsgName, Network, NodeId, Planned, Played, Seed, Time,
-    Trace, Violation, causality, in_order, told,
+    Bilingual, EventId, Intervention, MsgId, MsgName, Network, NodeId, Planned, Played, Seed, Time, Trace, Violation,
+    causality, in_order, told,
 };
 use serde_json::Value;
 use std::cell::RefCell;
@@ -153,7 +153,7 @@ impl Run {
 
     /// What clients had asked after so many events, and were told by then.
     fn operations_after(&self, events: u32, see: &mut dyn FnMut(OpNow)) {
-        let ends = |fault: &&FaultRow| matches!(fault.kind, InterventionKind::Crash | InterventionKind::Wipe);
+        let ends = |fault: &&FaultRow| fault.kind.is_crash();
         let mut crashes = self.trace().faults().iter().filter(ends).peekable();
         let mut lives = vec![0; self.names.len()];
         self.recording.operations(&mut |operation| {

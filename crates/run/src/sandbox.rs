@@ -9,7 +9,6 @@ use crate::file;
 use crate::model::{Prose, Scenario};
 use crate::session::{Progress, Session};
 use crate::start_table::has_start;
-use crate::tree::Tree;
 use netsplit_protocols::About;
 use netsplit_protocols::picture::PictureKind;
 use netsplit_sim::{Intervention, Link, Time, told};

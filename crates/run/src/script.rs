@@ -46,7 +46,7 @@ pub fn blind_check(scenario: &Scenario) -> Option<Bilingual> {
     let script = design(scenario)?;
     let first = |checks: &Design| {
         let mistake = durable_memory(checks, &script).into_iter().next()?;
-        Some((mistake.place(&checks.program.text).0, mistake.what))
+        Some((mistake.place(&checks.text).0, mistake.what))
     };
     if let Some((line, what)) = first(&script) {
         return Some(told!(
@@ -164,10 +164,4 @@ pub fn warnings(scenario: &Scenario) -> Vec<Unplayable> {
         }
     }
     found
-}
-
-/// Whether a scenario's script or exam says `promise causal_convergence`.
-pub fn script_promises_causal_convergence(scenario: &Scenario) -> bool {
-    let mut designs = design(scenario).into_iter().chain(crate::exam::design(scenario));
-    designs.any(|design| netsplit_script::script::promises_causal_convergence(&design))
 }

@@ -7,7 +7,7 @@ use crate::clients::Assignment;
 use crate::model::Scenario;
 use crate::now::OpNow;
 use crate::start_table::{has_start, start_of};
-use netsplit_histories::causal::{StoreOperation, judge_convergence};
+use netsplit_histories::causal::StoreOperation;
 use netsplit_histories::kv::{Input, Key, Output};
 use netsplit_histories::register::{Found, Held};
 use netsplit_histories::verdict::{Budget, Level, Refutation, Verdict};
@@ -51,16 +51,10 @@ pub fn last_wrong_answer(refutation: &Refutation, history: &[OpNow]) -> Option<E
     refutation.culprits().iter().chain(&refutation.stuck).filter_map(answered).max()
 }
 
-/// Whether a history has causal convergence.
-pub fn judge_causal_convergence(about: &About, history: &[OpNow], budget: Budget) -> Verdict {
-    let (places, asked) = asked(about, history);
-    judge_convergence(&asked, budget).in_places(&places)
-}
-
-/// Judges a history by all models, the strongest first, each within the budget; `say` hears each verdict when it is found.
+/// Judges a history by the usual models, the strongest first, each within the budget; `say` hears each verdict when it is found.
 /// Says nothing if the protocol is no store of keys and values, or nobody has asked it anything yet.
 pub fn judge(about: &About, history: &[OpNow], budget: Budget, say: impl FnMut(Judged)) {
-    Level::ALL.into_iter().filter_map(|level| judge_by(about, history, level, budget)).for_each(say);
+    Level::USUAL.into_iter().filter_map(|level| judge_by(about, history, level, budget)).for_each(say);
 }
 
 /// The same by one model.

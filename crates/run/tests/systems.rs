@@ -106,7 +106,7 @@ fn a_script_with_wrong_answers_violates_an_invariant() {
 fn a_scenario_or_a_wrong_script_violates_each_invariant_of_a_system() {
     for system in SYSTEMS {
         let all = scenarios(system.name);
-        for invariant in &script::design(&all[0]).expect("it reads").program.invariants {
+        for invariant in &script::design(&all[0]).expect("it reads").invariants {
             let expected = Expectation::Violated(invariant.name.to_owned());
             let is_listed =
                 WRONG.iter().any(|(name, violated, ..)| (*name, *violated) == (system.name, invariant.name));

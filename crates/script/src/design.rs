@@ -15,8 +15,6 @@ use std::sync::{Arc, OnceLock};
 pub const NODE: &str = "node";
 /// The kind of nodes that are clients.
 pub(crate) const CLIENT: &str = "client";
-/// The name that the checker has for this model.
-pub(crate) const CAUSAL_CONVERGENCE: &str = "causal-convergence";
 /// The deadline of answers and of `eventually`, unless the script names another.
 pub(crate) const PATIENCE: Span = Span::secs(1);
 

@@ -1,5 +1,6 @@
 //! Finds the shown variables that are measures. Scripts declare no types, so the values that they assign decide.
 
+use crate::Design;
 use crate::program::{Built, Deed, Expr, Handler, Operator, Step, Term, Variable};
 use crate::value::Value;
 

@@ -24,10 +24,10 @@ fn lines_and_comments_end_in_every_way() {
     for end in ENDS {
         let script = SCRIPT.replace('\n', end);
         let other = design(&script).expect("it is right");
-        assert_eq!(other.program.lines, plain.program.lines, "{end:?}");
+        assert_eq!(other.lines, plain.lines, "{end:?}");
         assert_eq!(other.never_ran(|step| step < 4), plain.never_ran(|step| step < 4), "{end:?}");
         assert_eq!(other.bug_lines("forgets"), plain.bug_lines("forgets"), "{end:?}");
-        assert_eq!(other.program.invariants[0].statement, "It stays small.", "{end:?}");
+        assert_eq!(other.invariants[0].statement, "It stays small.", "{end:?}");
         assert_eq!(highlight(&script).len(), highlight(SCRIPT).len(), "{end:?}");
         let mut lab = Lab::new(&script, 1);
         assert!(lab.play(1).violated()[0].1[0].starts_with("line 9 of the script: "), "{end:?}");

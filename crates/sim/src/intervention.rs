@@ -163,6 +163,36 @@ macro_rules! targets {
     };
 }
 
+/// The message of an intervention, as a shared or mutable reference.
+macro_rules! message {
+    ($of:expr) => {
+        match $of {
+            Intervention::Drop(name)
+            | Intervention::Duplicate(name)
+            | Intervention::Deliver(name)
+            | Intervention::Damage(name)
+            | Intervention::Delay(name, _) => Some(name),
+            Intervention::Crash(..)
+            | Intervention::Restart(_)
+            | Intervention::Pause(_)
+            | Intervention::Resume(_)
+            | Intervention::Fire(..)
+            | Intervention::Clock(..)
+            | Intervention::Disk(..)
+            | Intervention::Invoke(..)
+            | Intervention::Cut(..)
+            | Intervention::Mend(..)
+            | Intervention::Partition(_)
+            | Intervention::Heal
+            | Intervention::Relink(..)
+            | Intervention::Network(_)
+            | Intervention::Control(_)
+            | Intervention::Turn(..)
+            | Intervention::Wipe(_) => None,
+        }
+    };
+}
+
 macro_rules! kinds {
     ($($kind:ident = $name:literal, $about:literal;)*) => {
         /// The kind of an intervention. Each way of lying is a kind of its own.
@@ -211,6 +241,16 @@ kinds! {
 }
 
 impl InterventionKind {
+    /// Whether its node goes down: the process stops, and loses its memory.
+    pub fn is_crash(self) -> bool {
+        matches!(self, InterventionKind::Crash | InterventionKind::Wipe)
+    }
+
+    /// Whether its node stops working: it goes down, or is paused.
+    pub fn stops_node(self) -> bool {
+        self.is_crash() || self == InterventionKind::Pause
+    }
+
     /// Whether it is a fault, and not a request, a repair, or a setting of links or disks.
     pub fn is_fault(self) -> bool {
         use InterventionKind::{Disk, Heal, Honest, Invoke, Mend, Network, Relink, Restart, Resume};
@@ -306,33 +346,15 @@ impl<Op> Intervention<Op> {
 
     /// The message that it applies to, if any.
     pub fn message(&self) -> Option<MsgName> {
-        match self {
-            Intervention::Drop(name)
-            | Intervention::Duplicate(name)
-            | Intervention::Deliver(name)
-            | Intervention::Damage(name)
-            | Intervention::Delay(name, _) => Some(*name),
-            Intervention::Crash(..)
-            | Intervention::Restart(_)
-            | Intervention::Pause(_)
-            | Intervention::Resume(_)
-            | Intervention::Fire(..)
-            | Intervention::Clock(..)
-            | Intervention::Disk(..)
-            | Intervention::Invoke(..)
-            | Intervention::Cut(..)
-            | Intervention::Mend(..)
-            | Intervention::Partition(_)
-            | Intervention::Heal
-            | Intervention::Relink(..)
-            | Intervention::Network(_)
-            | Intervention::Control(_)
-            | Intervention::Turn(..)
-            | Intervention::Wipe(_) => None,
-        }
+        message!(self).copied()
+    }
+    /// The same, to change it.
+    pub fn message_mut(&mut self) -> Option<&mut MsgName> {
+        message!(self)
     }
 
-    fn targets_mut(&mut self) -> Vec<&mut Target> {
+    /// The nodes that it applies to, to change them.
+    pub fn targets_mut(&mut self) -> Vec<&mut Target> {
         targets!(self, iter_mut)
     }
     /// The nodes that it applies to.

@@ -82,7 +82,7 @@ fn the_checks_of_all_ten_follow_each_variable_to_a_new_name_and_into_memory() {
     for scenario in originals() {
         let (script, name) = (scenario.script().unwrap(), &scenario.name);
         let rules = appendix_line(script).unwrap() as usize - 1;
-        let program = &design(&scenario).unwrap().program;
+        let program = &design(&scenario).unwrap();
         let mut edits = Vec::new();
         for variable in program.disk.names.iter().chain(program.memory.names) {
             // Some are also a role or a kind of node, and renaming them in the same breath is another change.

@@ -77,8 +77,7 @@ fn the_cure_of_stale_reads_works() {
     let lesson = lesson::read(lesson::text("stale-reads").expect("it is there")).expect("a lesson");
     let cure = lesson.steps.iter().position(|step| step.rerun.is_some()).expect("it has a cure");
     let lesson = Rc::new(lesson);
-    let violations =
-        |place| Attempt::begin(lesson.clone(), place).expect("it plays").1.violations().len();
+    let violations = |place| Attempt::begin(lesson.clone(), place).expect("it plays").1.violations().len();
     assert_eq!((violations(cure), violations(usize::MAX)), (1, 0));
 }
 

@@ -24,8 +24,7 @@ fn every_step_ends_and_every_question_has_one_right_answer() {
     for (name, lesson) in lessons() {
         let mut session = lesson::begin(&lesson).expect("it can be played");
         for (number, step) in (1..).zip(&lesson.steps) {
-            let over =
-                lesson::take(step, &mut session, Time::ZERO + LONGEST).expect("its deed is possible");
+            let over = lesson::take(step, &mut session, Time::ZERO + LONGEST).expect("its deed is possible");
             assert!(over.is_some() || step.is_read(), "{name}: step {number} never ends");
             let right = lesson::right(step, &*session).into_iter().filter(|right| *right).count();
             assert_eq!(right, usize::from(!step.answers.is_empty()), "{name}: right answers of step {number}");
@@ -67,9 +66,11 @@ fn every_wrong_answer_has_its_own_explanation_in_both_languages() {
         for (number, step) in (1..).zip(&lesson.steps) {
             lesson::take(step, &mut session, Time::ZERO + LONGEST).expect("its deed is possible");
             let mut seen = Vec::new();
-            for (_, answer) in lesson::right(step, &*session).iter().zip(&step.answers).filter(|(right, _)| !**right)
-            {
-                let why = answer.explanation.as_ref().unwrap_or_else(|| panic!("{name}, step {number}: an explanation is missing"));
+            for (_, answer) in lesson::right(step, &*session).iter().zip(&step.answers).filter(|(right, _)| !**right) {
+                let why = answer
+                    .explanation
+                    .as_ref()
+                    .unwrap_or_else(|| panic!("{name}, step {number}: an explanation is missing"));
                 assert!(why.en != why.zh && !seen.contains(&why), "{name}, step {number}: {}", why.en);
                 seen.push(why);
             }
@@ -254,7 +255,7 @@ fn a_step_asks_for_its_action_once_and_for_one_node() {
 
 #[test]
 fn lessons_come_after_those_that_they_build_on() {
-    for (place, (name, lesson, _)) in lessons().enumerate() {
+    for (place, (name, lesson)) in lessons().enumerate() {
         for earlier in &lesson.after {
             assert!(NAMES[..place].contains(&earlier.as_str()), "{name} comes before {earlier}");
         }

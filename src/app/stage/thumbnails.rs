@@ -6,7 +6,6 @@ use crate::app::browser::{self, site_files};
 use crate::canvas;
 use netsplit_analysis::picture::{go_to_telling_moment, opening};
 use netsplit_draw::{Language, Palette};
-use netsplit_run::puzzle::Puzzle;
 use netsplit_run::{Session, gallery, open_unhashed};
 use netsplit_teaching::address::Address;
 use netsplit_teaching::lesson;

@@ -1,7 +1,7 @@
 //! `puzzle.toml` has every key of a puzzle, and `puzzle.link` is what the release's `netsplit link` printed for it.
 
 use netsplit_run::link;
-use netsplit_run::puzzle::{Puzzle, RuleOff};
+use netsplit_run::puzzle::RuleOff;
 use netsplit_teaching::lesson;
 use netsplit_teaching::lesson::puzzle::{PuzzleVerdict, judge, play_solution};
 use netsplit_text::told;

@@ -1,6 +1,6 @@
 //! A sample of each format that the release added. Its page wrote `changed-rule.link`, and its command `large.link`.
 
-use netsplit_run::puzzle::{Effect, Puzzle};
+use netsplit_run::puzzle::Effect;
 use netsplit_run::{Verdict, file, link, open_link};
 use netsplit_script::Changed;
 use netsplit_sim::{Span, Time};

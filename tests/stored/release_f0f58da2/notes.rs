@@ -2,7 +2,6 @@
 //! The two links with `?moves=` are from the release's page.
 
 use netsplit_protocols::picture::PictureKind;
-use netsplit_run::puzzle::Puzzle;
 use netsplit_run::{Scenario, Tree, link, open_link};
 use netsplit_sim::Planned;
 use netsplit_teaching::lesson;

@@ -1,12 +1,10 @@
 //! A flaw as data, and its sentence in both languages.
 
 use super::{ANSWERED, TEST_PASSES};
-use netsplit_histories::causal;
 use netsplit_histories::transactions::Isolation;
 use netsplit_histories::verdict::Level;
 use netsplit_run::transactions::PROMISED;
 use netsplit_run::{Scenario, model_in_sentence, script};
-use netsplit_script::script::is_progress_check;
 use netsplit_sim::Time;
 use netsplit_text::{Bilingual, Localise, told};
 use std::fmt;
@@ -18,8 +16,6 @@ pub enum Flaw {
     Invariant(&'static str),
     /// Clients saw less than the store promises.
     Consistency(Level),
-    /// Clients saw less than the causal convergence that the store promises.
-    CausalConvergence,
     /// Transactions lacked the isolation that every store with transactions promises.
     Isolation,
     /// Transactions lacked the isolation that a script promises.
@@ -30,8 +26,6 @@ pub enum Flaw {
     Expectation(Bilingual),
     /// The check of this consistency model was given up.
     UndecidedConsistency(Level),
-    /// The check of causal convergence was given up.
-    UndecidedCausalConvergence,
     /// The check of this isolation was given up.
     UndecidedIsolation(Isolation),
     /// The check of this expectation was given up.
@@ -48,7 +42,7 @@ pub enum Flaw {
 
 /// Whether a flaw of a script's run is a lack of progress: something never happens that should.
 pub fn is_stall(scenario: &Scenario, flaw: &Flaw) -> bool {
-    let is_eventually = |name| script::design(scenario).is_some_and(|it| is_progress_check(&it, name));
+    let is_eventually = |name| script::design(scenario).is_some_and(|it| it.is_progress_check(name));
     match *flaw {
         Flaw::Invariant(name) => name == ANSWERED || is_eventually(name),
         _ => *flaw == Flaw::Deadlock,
@@ -61,11 +55,10 @@ impl Flaw {
         use Flaw::*;
         match self {
             Invariant(_) => "invariant",
-            Consistency(_) | CausalConvergence | Isolation | ScriptIsolation(_) => "consistency",
+            Consistency(_) | Isolation | ScriptIsolation(_) => "consistency",
             Deadlock => "deadlock",
             Expectation(_) => "expectation",
             UndecidedConsistency(_)
-            | UndecidedCausalConvergence
             | UndecidedIsolation(_)
             | UndecidedExpectation(_)
             | NoVerdict(_)
@@ -81,7 +74,6 @@ impl Flaw {
         match self {
             Invariant(name) => (*name).to_owned(),
             Consistency(level) | UndecidedConsistency(level) => level.name().to_owned(),
-            CausalConvergence | UndecidedCausalConvergence => causal::CONVERGENCE.to_owned(),
             Isolation => PROMISED.name().to_owned(),
             ScriptIsolation(isolation) | UndecidedIsolation(isolation) => isolation.name().to_owned(),
             Deadlock => ANSWERED.to_owned(),
@@ -101,10 +93,8 @@ impl Flaw {
     pub fn is_failure(&self) -> bool {
         use Flaw::*;
         match self {
-            Invariant(_) | Consistency(_) | CausalConvergence | Isolation | ScriptIsolation(_) | Deadlock
-            | Expectation(_) => true,
+            Invariant(_) | Consistency(_) | Isolation | ScriptIsolation(_) | Deadlock | Expectation(_) => true,
             UndecidedConsistency(_)
-            | UndecidedCausalConvergence
             | UndecidedIsolation(_)
             | UndecidedExpectation(_)
             | NoVerdict(_)
@@ -123,6 +113,13 @@ impl Localise for Flaw {
         match self {
             Flaw::Invariant(TEST_PASSES) => told!("the recorded test has failed", "记录的测试未通过"),
             Flaw::Invariant(name) => told!("{name} is violated", "{name} 被破坏"),
+            Flaw::Consistency(Level::CausalConvergence) => told!(
+                "what clients saw lacks causal convergence, although the store promises it",
+                "客户端看到的结果不满足存储承诺的因果收敛"
+            ),
+            Flaw::UndecidedConsistency(Level::CausalConvergence) => {
+                undecided(told!("what clients saw has causal convergence", "客户端看到的结果是否满足因果收敛"))
+            }
             Flaw::Consistency(level) => {
                 let model = model_in_sentence(*level);
                 told!(
@@ -130,13 +127,6 @@ impl Localise for Flaw {
                     "what clients saw is not {model}, although the store promises it",
                     "客户端看到的结果不满足存储承诺的{model}"
                 )
-            }
-            Flaw::CausalConvergence => told!(
-                "what clients saw lacks causal convergence, although the store promises it",
-                "客户端看到的结果不满足存储承诺的因果收敛"
-            ),
-            Flaw::UndecidedCausalConvergence => {
-                undecided(told!("what clients saw has causal convergence", "客户端看到的结果是否满足因果收敛"))
             }
             Flaw::Isolation => told!(
                 "transactions did not have {}, although the store promises it",
@@ -190,8 +180,6 @@ mod tests {
             Flaw::Invariant("one-leader"),
             Flaw::Invariant(TEST_PASSES),
             Flaw::Isolation,
-            Flaw::CausalConvergence,
-            Flaw::UndecidedCausalConvergence,
             Flaw::Deadlock,
             Flaw::Expectation(told!("n1", "n1")),
             Flaw::UndecidedExpectation(told!("n1", "n1")),

@@ -6,14 +6,14 @@ mod flaw;
 pub use deadlines::{timed_check_name, timed_checks};
 pub use flaw::{Flaw, is_stall};
 
-use netsplit_histories::verdict::{Budget, Level, Verdict};
+use netsplit_histories::verdict::{Budget, Level};
 use netsplit_run::model::Expectation;
 use netsplit_run::program;
 use netsplit_run::script;
 use netsplit_run::session::{NodeNow, OpNow, Outcome, Recorded, Session};
 use netsplit_run::start_table::has_start;
 use netsplit_run::transactions::{PROMISED, judge_transactions_of};
-use netsplit_run::verdicts::{Judged, doubtful_key, judge_causal_convergence, last_wrong_answer};
+use netsplit_run::verdicts::{Judged, doubtful_key};
 use netsplit_run::{JUDGED_WITHIN, expectation_text};
 use netsplit_sim::{Condition, EventId, InterventionKind, Ratio, Time};
 use netsplit_text::{Bilingual, told};
@@ -41,7 +41,6 @@ pub(crate) fn flaws_given(session: &dyn Session, promise: Option<&Judged>) -> Ve
     for level in further_promises(session) {
         flaws.extend(session.judged(level).and_then(|judged| broken_promise(session, &judged)));
     }
-    flaws.extend(broken_causal_convergence(session, JUDGED_WITHIN));
     flaws.extend(broken_isolation(session, JUDGED_WITHIN));
     flaws.extend(doubtful_start(session));
     flaws.extend(blind_check(session));
@@ -68,14 +67,18 @@ pub fn binding_promise(session: &dyn Session) -> Option<Level> {
     session.promise().filter(|level| *level != Level::Convergent)
 }
 
-/// The other models that a script must keep, if the [`binding_promise`] does not imply them.
-pub(crate) fn further_promises(session: &dyn Session) -> Vec<Level> {
-    fn implies(one: Level, other: Level) -> bool {
-        one == other || one.implies().iter().any(|weaker| implies(*weaker, other))
-    }
-    let Some(strongest) = binding_promise(session) else { return Vec::new() };
+/// All consistency models that a run's protocol or script promises, the strongest first.
+pub fn promised_models(session: &dyn Session) -> Vec<Level> {
     let mut models = script::promised_models(session.scenario());
-    models.retain(|level| *level != Level::Convergent && !implies(strongest, *level));
+    models.extend(session.promise().iter().chain(session.about().further_promises));
+    Level::ALL.into_iter().filter(|level| models.contains(level)).collect()
+}
+
+/// The other models that a run must keep, if the [`binding_promise`] does not imply them.
+pub(crate) fn further_promises(session: &dyn Session) -> Vec<Level> {
+    let strongest = binding_promise(session);
+    let mut models = promised_models(session);
+    models.retain(|level| *level != Level::Convergent && !strongest.is_some_and(|it| it.is_at_least(*level)));
     models
 }
 
@@ -105,24 +108,6 @@ pub(crate) fn broken_promise(session: &dyn Session, judged: &Judged) -> Option<(
     }
 }
 
-/// Whether a store promises causal convergence, beside the model of [`Session::promise`].
-pub fn promises_causal_convergence(session: &dyn Session) -> bool {
-    matches!(session.recorded(), Recorded::Run(run) if run.world().promises_causal_convergence())
-        || netsplit_run::script::script_promises_causal_convergence(session.scenario())
-}
-
-/// Whether clients saw less than that.
-pub(crate) fn broken_causal_convergence(session: &dyn Session, budget: Budget) -> Option<(EventId, Flaw)> {
-    let history = promises_causal_convergence(session).then(|| session.history())?;
-    match judge_causal_convergence(session.about(), &history, budget) {
-        Verdict::Holds { .. } => None,
-        Verdict::Fails(refutation) => {
-            Some((last_wrong_answer(&refutation, &history).unwrap_or(latest(session)), Flaw::CausalConvergence))
-        }
-        Verdict::Unknown(_) => Some((latest(session), Flaw::UndecidedCausalConvergence)),
-    }
-}
-
 /// Whether transactions saw each other as they must not.
 pub(crate) fn broken_isolation(session: &dyn Session, budget: Budget) -> Option<(EventId, Flaw)> {
     let judged = judge_transactions_of(session, budget)?;
@@ -145,7 +130,7 @@ pub(crate) fn doubtful_start(session: &dyn Session) -> Option<(EventId, Flaw)> {
         return None;
     }
     let is_expected = scenario.expect.iter().any(|it| matches!(it, Expectation::Consistent(_, true)));
-    let is_promised = binding_promise(session).is_some() || promises_causal_convergence(session) || is_expected;
+    let is_promised = binding_promise(session).is_some() || !further_promises(session).is_empty() || is_expected;
     let why = if script::isolation(scenario).is_some() && !session.history().is_empty() {
         told!(
             "the start was given, and the check of transactions cannot know which keys it holds. Write them with requests instead",
@@ -226,9 +211,8 @@ pub(crate) fn deadlock(session: &dyn Session) -> Option<(EventId, Flaw)> {
     if is_lossy || is_cut || !nodes.iter().all(is_idle) {
         return None;
     }
-    let is_crash = |kind| matches!(kind, InterventionKind::Crash | InterventionKind::Wipe);
     let crashed: BTreeSet<_> =
-        trace.faults().iter().filter(|it| is_crash(it.kind)).flat_map(|it| &it.aim.nodes).collect();
+        trace.faults().iter().filter(|it| it.kind.is_crash()).flat_map(|it| &it.aim.nodes).collect();
     if !design.answers_after(crashed.len(), nodes.len()) {
         return None;
     }

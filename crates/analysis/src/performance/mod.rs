@@ -172,13 +172,12 @@ fn nodes(count: usize, trace: &Trace, events: u32, until: Time, requests: &[Requ
             continue;
         };
         let there = match fault.kind {
-            InterventionKind::Crash | InterventionKind::Wipe | InterventionKind::Pause => false,
+            kind if kind.stops_node() => false,
             InterventionKind::Restart if crashed[node] => true,
             InterventionKind::Resume if !crashed[node] => true,
             _ => continue,
         };
-        crashed[node] =
-            matches!(fault.kind, InterventionKind::Crash | InterventionKind::Wipe) || (crashed[node] && !there);
+        crashed[node] = fault.kind.is_crash() || (crashed[node] && !there);
         let at = trace.event(fault.event).map_or(Time::ZERO, |row| row.at);
         changes[node].push((at, there));
     }

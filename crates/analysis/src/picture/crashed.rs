@@ -9,7 +9,7 @@ use netsplit_protocols::shared::disk_card::entry_at;
 use netsplit_run::Session;
 use netsplit_script::script::logs;
 use netsplit_sim::card::{Card, Item, Row, RowKind};
-use netsplit_sim::{Condition, EventId, InterventionKind, NodeId};
+use netsplit_sim::{Condition, EventId, NodeId};
 use std::collections::BTreeMap;
 
 /// A node that is down can be told to crash again. So many crashes are tried.
@@ -58,7 +58,7 @@ impl BeforeCrashes {
     pub fn shown(&mut self, session: &dyn Session, node: NodeId) -> Option<LastShown> {
         let recording = recording(session).filter(|it| it.world().condition(node) == Condition::Down)?;
         let faults = session.trace().faults().iter().rev().filter(|it| it.event.0 < recording.world().events());
-        let crashes = faults.filter(|it| matches!(it.kind, InterventionKind::Crash | InterventionKind::Wipe));
+        let crashes = faults.filter(|it| it.kind.is_crash());
         let mut crashes = crashes.filter(|it| it.aim.nodes.contains(&node)).map(|it| it.event).peekable();
         let latest = *crashes.peek()?;
         if self.crashes.get(&node).is_none_or(|(known, _)| *known != latest) {

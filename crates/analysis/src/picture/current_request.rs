@@ -4,7 +4,7 @@
 //! begun if its invocation sent a message, or if it was answered. Later ones are queued, and are served in order.
 
 use netsplit_protocols::any::{AnyRecording, Invoked};
-use netsplit_sim::{EventId, InterventionKind, OpId};
+use netsplit_sim::{EventId, OpId};
 
 /// The candidates at one node.
 #[derive(Clone, Copy, Default)]
@@ -23,7 +23,7 @@ pub(super) fn by_node(recording: &dyn AnyRecording, nodes: usize) -> Vec<Option<
     // A crash ends the node's requests.
     let mut crashed = vec![EventId(0); nodes];
     for fault in trace.faults().iter().take_while(|fault| fault.event.0 < events) {
-        if matches!(fault.kind, InterventionKind::Crash | InterventionKind::Wipe) {
+        if fault.kind.is_crash() {
             fault.aim.nodes.iter().for_each(|node| crashed[node.index()] = fault.event);
         }
     }

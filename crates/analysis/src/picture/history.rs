@@ -70,7 +70,7 @@ pub fn throughput(session: &dyn Session) -> Throughput {
         }
         if let Some(place) = answered.and_then(place) {
             let answer = recording.operation(id).1.unwrap_or_default();
-            let has_failed = answer.iter().flat_map(Item::parts).any(|item| matches!(item, Item::No(_)));
+            let has_failed = answer.iter().flat_map(Item::parts).any(|item| matches!(item, Item::Refusal(_)));
             counts[place].1 += u32::from(!has_failed);
         }
     }

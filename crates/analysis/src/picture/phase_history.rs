@@ -157,9 +157,9 @@ fn add_progress(rounds: &mut [Round], recording: &dyn AnyRecording, now: Time) {
 /// A column stands for the time at which its first message ends. An empty one has the time at which the next begins.
 fn add_outages(rounds: &mut [Round], recording: &dyn AnyRecording, now: Time) {
     let (trace, events) = (recording.trace(), recording.world().events());
-    let kinds = [InterventionKind::Crash, InterventionKind::Wipe, InterventionKind::Restart];
+    let is_outage = |kind: InterventionKind| kind.is_crash() || kind == InterventionKind::Restart;
     let faults: Vec<_> =
-        trace.faults().iter().take_while(|it| it.event.0 < events).filter(|it| kinds.contains(&it.kind)).collect();
+        trace.faults().iter().take_while(|it| it.event.0 < events).filter(|it| is_outage(it.kind)).collect();
     let mut next = now;
     for column in rounds.iter_mut().flat_map(|it| &mut it.columns).rev() {
         let first = column.arrows.first().and_then(|it| trace.message(it.id));

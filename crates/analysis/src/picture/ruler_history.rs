@@ -148,13 +148,13 @@ fn add_outages(ruler: &mut Ruler, recording: &dyn AnyRecording) {
             }
             let open = lane.outages.last_mut().filter(|outage| outage.until == Time::NEVER);
             let begins = match fault.kind {
-                InterventionKind::Crash | InterventionKind::Wipe if !*is_down => Some(&crashed),
+                kind if kind.is_crash() && !*is_down => Some(&crashed),
                 InterventionKind::Pause if open.is_none() => Some(&paused),
                 InterventionKind::Restart if *is_down => None,
                 InterventionKind::Resume if !*is_down => None,
                 _ => continue,
             };
-            *is_down = matches!(fault.kind, InterventionKind::Crash | InterventionKind::Wipe);
+            *is_down = fault.kind.is_crash();
             if let Some(outage) = open {
                 outage.until = at;
             }
@@ -170,7 +170,7 @@ fn add_requests(ruler: &mut Ruler, recording: &dyn AnyRecording, session: &dyn S
     let trace = recording.trace();
     let crash_after = |node: NodeId, event: EventId| {
         let later = trace.faults().iter().filter(|fault| event < fault.event && fault.event.0 < events);
-        let mut crashes = later.filter(|fault| matches!(fault.kind, InterventionKind::Crash | InterventionKind::Wipe));
+        let mut crashes = later.filter(|fault| fault.kind.is_crash());
         Some(trace.event(crashes.find(|fault| fault.aim.nodes.contains(&node))?.event)?.at)
     };
     recording.operations(&mut |Invoked { id, node, op, invoked: (invoked, from), answer }| {
@@ -215,7 +215,7 @@ fn add_requests(ruler: &mut Ruler, recording: &dyn AnyRecording, session: &dyn S
 fn uncoloured(item: &Item) -> Item {
     match item {
         Item::Value(value) => value.clone().neutral().into(),
-        Item::No(text) => Item::Text(text.clone()),
+        Item::Refusal(text) => Item::Text(text.clone()),
         _ => item.clone(),
     }
 }

@@ -293,7 +293,7 @@ impl<'a> Reader<'a> {
                 }
             }
             Intervention::Resume(_) => _ = self.resumed.insert(row.node, row.at),
-            Intervention::Crash(..) | Intervention::Wipe(_) => _ = self.last_sent.remove(&row.node),
+            what if what.kind().is_crash() => _ = self.last_sent.remove(&row.node),
             Intervention::Network(link) => what = Intervention::Network(reliable(*link)),
             Intervention::Relink(from, to, link) => {
                 what = Intervention::Relink(from.clone(), to.clone(), reliable(*link))

@@ -153,7 +153,7 @@ impl Allowance {
             Intervention::Network(link) => return self.allows_link(link),
             Intervention::Relink(_, _, link) => self.of_links.allows_link(link),
             _ if kind.strikes_node() && node.is_some_and(|node| !self.tolerance.may_fail(node)) => false,
-            _ if matches!(kind, FaultKind::Crash | FaultKind::Wipe | FaultKind::Pause) => {
+            _ if kind.stops_node() => {
                 let others = down.iter().filter(|other| Some(**other) != node).count();
                 self.tolerance.allows_down(others + reserved + 1)
             }

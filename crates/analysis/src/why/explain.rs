@@ -11,8 +11,8 @@ use super::step::{Step, detailed, steps};
 use super::story::Story;
 use crate::flaws::TEST_PASSES;
 use netsplit_run::{Capabilities, Scenario, Session};
-use netsplit_sim::trace::What;
 use netsplit_sim::EventId;
+use netsplit_sim::trace::What;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The changes and messages of so many events before a failure are looked at, and of so many after an earlier fact.

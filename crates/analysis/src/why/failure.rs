@@ -7,14 +7,12 @@ use super::goal::{Answers, Asked, Goal, Model};
 use super::record::request::Outcome;
 use super::text::{NODES, Sentence, at_most, capitalised, clauses, listed, name, same};
 use super::value::shortened;
-use crate::flaws::{TEST_PASSES, binding_promise, deadlock, further_promises, promises_causal_convergence};
-use netsplit_histories::causal;
+use crate::flaws::{TEST_PASSES, binding_promise, deadlock, further_promises};
 use netsplit_histories::transactions::Isolation;
 use netsplit_histories::verdict::{Contradiction, Level, Verdict};
 use netsplit_program::{LOG, blamed_index, checked_fields, invariant_fields, is_liveness, unserved};
 use netsplit_protocols::shared::answers::EVERY_REQUEST;
 use netsplit_run::transactions::{PROMISED, judge_transactions};
-use netsplit_run::verdicts::judge_causal_convergence;
 use netsplit_run::{Capabilities, Expectation, JUDGED_WITHIN, OpNow, Progress, Recorded, Session, program, script};
 use netsplit_script::script::{EvidenceKind, NO_MISTAKES, Reads, reads};
 use netsplit_sim::{Bilingual, EventId, Evidence, InterventionKind, Localise, NodeId, Span, Time, Violation, told};
@@ -87,7 +85,6 @@ impl Failure {
         let isolation = script::isolation(session.scenario()).unwrap_or(PROMISED);
         violated
             .chain(refuted)
-            .chain(promises_causal_convergence(session).then(|| Failure::of_causal_convergence(session)).flatten())
             .chain(Failure::of_transactions(session, isolation))
             .chain(Failure::deadlock(session))
             .collect()
@@ -104,9 +101,6 @@ impl Failure {
         }
         if let Some(level) = Level::ALL.into_iter().find(|level| level.name() == name) {
             return Failure::of_level(session, level);
-        }
-        if name == causal::CONVERGENCE {
-            return Failure::of_causal_convergence(session);
         }
         match Isolation::ALL.into_iter().find(|isolation| isolation.name() == name) {
             Some(isolation) => Failure::of_transactions(session, isolation),
@@ -136,7 +130,7 @@ impl Failure {
         invariants
             .chain(Level::ALL.map(Level::name))
             .chain(Isolation::ALL.map(Isolation::name))
-            .chain([causal::CONVERGENCE, DEADLOCK])
+            .chain([DEADLOCK])
             .collect()
     }
 
@@ -305,16 +299,8 @@ impl Failure {
     }
 
     fn of_level(session: &dyn Session, level: Level) -> Option<Failure> {
-        Failure::of_verdict(session, level.name(), Model::Consistency(level), &session.judged(level)?.verdict)
-    }
-
-    fn of_causal_convergence(session: &dyn Session) -> Option<Failure> {
-        let verdict = judge_causal_convergence(session.about(), &session.history(), JUDGED_WITHIN);
-        Failure::of_verdict(session, causal::CONVERGENCE, Model::CausalConvergence, &verdict)
-    }
-
-    fn of_verdict(session: &dyn Session, name: &'static str, model: Model, verdict: &Verdict) -> Option<Failure> {
-        let Verdict::Fails(refutation) = verdict else { return None };
+        let Verdict::Fails(refutation) = session.judged(level)?.verdict else { return None };
+        let model = Model::Consistency(level);
         let history = session.history();
         let mut places = refutation.culprits();
         if places.is_empty() {
@@ -329,7 +315,7 @@ impl Failure {
         };
         let edges: Vec<_> = refutation.cycle.iter().filter_map(|edge| edge_in_words(session, edge, &history)).collect();
         let answers = Answers { about: session.about(), model, culprits, history };
-        let mut failure = Failure::of_answers(session, name, told, answers);
+        let mut failure = Failure::of_answers(session, level.name(), told, answers);
         failure.evidence.extend(edges.into_iter().map(Sentence::plain));
         Some(failure)
     }

@@ -2,13 +2,13 @@
 
 use super::{FieldShape, StateField, look};
 use netsplit_histories::transactions::Isolation;
-use netsplit_histories::verdict::{Budget, Level, Verdict};
+use netsplit_histories::verdict::{Budget, Level};
 use netsplit_protocols::About;
 use netsplit_protocols::any::AnyExcerpts;
 use netsplit_run::OpNow;
 use netsplit_run::state::tree;
 use netsplit_run::transactions::judge_transactions;
-use netsplit_run::verdicts::{judge_by, judge_causal_convergence};
+use netsplit_run::verdicts::judge_by;
 use netsplit_sim::{EventId, Excerpt, NodeId, Violation};
 use serde::{Deserialize, Serialize};
 
@@ -44,7 +44,6 @@ pub enum Asked {
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Model {
     Consistency(Level),
-    CausalConvergence,
     Isolation(Isolation),
 }
 
@@ -98,10 +97,6 @@ impl Answers {
     pub fn forbids(&self, history: &[OpNow]) -> Option<bool> {
         let holds = match self.model {
             Model::Consistency(level) => judge_by(self.about, history, level, JUDGED_WITHIN).map(|it| it.holds()),
-            Model::CausalConvergence => Some(match judge_causal_convergence(self.about, history, JUDGED_WITHIN) {
-                Verdict::Unknown(_) => None,
-                verdict => Some(matches!(verdict, Verdict::Holds { .. })),
-            }),
             Model::Isolation(isolation) => judge_transactions(history, JUDGED_WITHIN).map(|it| it.has(isolation)),
         };
         holds.unwrap_or(Some(true)).map(|holds| !holds)

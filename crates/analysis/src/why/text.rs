@@ -1,8 +1,8 @@
 //! The parts that an explanation is told in: sentences, labelled details, and lists.
 
-use netsplit_text::words;
 use netsplit_run::Session;
 use netsplit_sim::{Bilingual, EventId, NodeId, told};
+use netsplit_text::words;
 use serde::{Deserialize, Serialize};
 
 /// A sentence, and the event that it is about.

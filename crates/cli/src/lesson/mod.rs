@@ -31,7 +31,7 @@ pub fn lesson(how: &LessonArgs, out: &mut impl Write) -> Result<ExitStatus, Comm
             return list::list(Some("lessons"), true, out);
         }
         for name in NAMES.iter().chain(PUZZLES) {
-            let (lesson, _) = read(name, lesson::text(name).unwrap_or_default())?;
+            let lesson = read(name, lesson::text(name).unwrap_or_default())?;
             writeln!(out, "{name}: {} ({} min)", say(&lesson.title), lesson.minutes)?;
         }
         return Ok(ExitStatus::Well);

@@ -1,8 +1,6 @@
 //! The story as `netsplit why --json` prints it. docs/why.md describes the fields.
 
-use netsplit_analysis::why::{
-    Arrow, Change, Conflict, OriginalRun, Story, StoryStep, ToldRun, recorded_fault,
-};
+use netsplit_analysis::why::{Arrow, Change, Conflict, OriginalRun, Story, StoryStep, ToldRun, recorded_fault};
 use netsplit_run::Session;
 use netsplit_sim::{Bilingual, NodeId};
 use serde_json::{Map, Value, json};

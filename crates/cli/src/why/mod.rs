@@ -12,8 +12,8 @@ use crate::play::to_the_end;
 use crate::terminal::Style;
 use crate::{CommandError, ExitStatus, mended};
 use netsplit_analysis::why::{
-    Answer, Asked, Chain, DEADLOCK, Failure, Needs, StateField, Step, Story, ToldRun, WriteSearch, all_needed,
-    explain, steps, tell_failure, unknown_verdict,
+    Answer, Asked, Chain, DEADLOCK, Failure, Needs, StateField, Step, Story, ToldRun, WriteSearch, all_needed, explain,
+    steps, tell_failure, unknown_verdict,
 };
 use netsplit_exchange::Sequence;
 use netsplit_run::{Scenario, Session};
@@ -80,12 +80,7 @@ fn print_others(others: &[&str], out: &mut impl Write) -> std::io::Result<()> {
 }
 
 /// With as many steps in view as `--all` and `--steps` ask for.
-pub fn explained(
-    session: &mut dyn Session,
-    failure: &Failure,
-    original: Option<&Scenario>,
-    how: &WhyArgs,
-) -> Story {
+pub fn explained(session: &mut dyn Session, failure: &Failure, original: Option<&Scenario>, how: &WhyArgs) -> Story {
     explain(session, failure, original, if how.all { Some(usize::MAX) } else { how.steps }, &mut |_| {})
 }
 
@@ -127,12 +122,7 @@ fn failure(session: &dyn Session, input: &Input, wanted: &str) -> Result<(Failur
     Ok((failure?, Vec::new()))
 }
 
-fn print_all(
-    session: &dyn Session,
-    failure: &Failure,
-    story: &Story,
-    out: &mut impl Write,
-) -> std::io::Result<()> {
+fn print_all(session: &dyn Session, failure: &Failure, story: &Story, out: &mut impl Write) -> std::io::Result<()> {
     writeln!(out, "\nthe evidence:")?;
     story.evidence.iter().try_for_each(|sentence| writeln!(out, "  {}", line(&sentence.text.en)))?;
     out.flush()?;

@@ -2,7 +2,6 @@
 
 use super::tally::Tally;
 use crate::Glance;
-use crate::refusals::row_with_refusals;
 use crate::requests::{client_rows, request_row};
 use netsplit_analysis::picture::{self, BeforeCrashes, Symbol, server_count};
 use netsplit_protocols::Arrows;
@@ -111,7 +110,7 @@ impl NodeData {
             && let [Item::Text(_)] = row.items[..]
         {
             let shown = Some(text(&row.items, &[]).en);
-            match Topic::of(row) {
+            match row.topic {
                 Some(Topic::Role) => self.role = shown,
                 Some(Topic::Term(_)) if self.role.is_some() => self.term = shown,
                 _ => break,
@@ -238,7 +237,7 @@ impl CardLayer {
             (data.is_large, data.shows_requests) =
                 (large.is_some(), data.card.shows_requests && direction.shows_requests());
             let own = large.map_or_else(|| direction.rows(&data.card.rows), |row| vec![row.clone()]);
-            let rows = first.chain(own.into_iter().map(row_with_refusals)).chain(last).collect();
+            let rows = first.chain(own).chain(last).collect();
             // Only an event changes data, and after a jump everything would be marked.
             let changed = (moved && !jumped).then_some(glance.wall_ms);
             data.rows = with_changes(rows, std::mem::take(&mut data.rows), changed);

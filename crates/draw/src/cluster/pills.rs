@@ -11,7 +11,6 @@ use super::messages::{Spot, just_arrived};
 use crate::geometry::{Point, Rect, point};
 use crate::metrics::Font;
 use crate::phrase::{Look, Phrase, Typesetter, name_beside};
-use crate::refusals::with_refusals;
 use crate::{Glance, Thing};
 use netsplit_analysis::picture::diagram::is_client;
 use netsplit_analysis::picture::{self, tone};
@@ -265,12 +264,9 @@ impl PillLayer {
         for spot in spots {
             self.said.entry(spot.id).or_insert_with(|| {
                 let mail = glance.now.mail().iter().chain(&arrived).find(|mail| spot.lie && mail.id == spot.id);
-                let mut truth = mail.and_then(|mail| picture::truth(glance.session, mail));
+                let truth = mail.and_then(|mail| picture::truth(glance.session, mail));
                 let mut content = contents.remove(&spot.id).unwrap_or_default();
                 glance.now.direction().trim(&mut content.items);
-                for content in truth.iter_mut().chain([&mut content]) {
-                    content.items = with_refusals(&content.items);
-                }
                 Said { content, lie: spot.lie, truth }
             });
         }

@@ -3,7 +3,6 @@
 use super::{Bar, OperationsView};
 use crate::Glance;
 use crate::phrase::{Look, Phrase, Typesetter};
-use crate::refusals::with_refusals;
 use netsplit_analysis::picture;
 use netsplit_run::OpNow;
 use netsplit_sim::card::Item;
@@ -59,7 +58,7 @@ pub fn phrases(glance: &Glance, now: &OpNow) -> Vec<Phrase> {
     whole.append(setter.fitted(&asked.items, asked.more, false, None, PART));
     if let Some(answer) = &answer {
         whole.append(Phrase::of("→".to_owned(), Look::Note, false));
-        whole.append(setter.fitted(&with_refusals(answer), 0, false, None, PART));
+        whole.append(setter.fitted(answer, 0, false, None, PART));
     }
     let items = asked.items.iter().chain(answer.iter().flatten());
     let values: Vec<Item> = items.filter(|item| matches!(item, Item::Value(_))).cloned().collect();

@@ -82,7 +82,7 @@ impl History {
     fn read_conditions(&mut self, trace: &Trace) {
         for fault in trace.faults().iter().skip(self.faults) {
             let condition = match fault.kind {
-                InterventionKind::Crash | InterventionKind::Wipe => Condition::Down,
+                kind if kind.is_crash() => Condition::Down,
                 InterventionKind::Pause => Condition::Paused,
                 InterventionKind::Restart | InterventionKind::Resume => Condition::Up,
                 _ => continue,

@@ -5,7 +5,6 @@ use super::clocks::ClockChange;
 use super::steps::Topic;
 use crate::Glance;
 use crate::phrase::{Look, Phrase, Typesetter};
-use crate::refusals::with_refusals;
 use crate::wording::Language;
 use netsplit_analysis::picture;
 use netsplit_analysis::picture::diagram::{ChosenRows, ROWS, changes, is_client};
@@ -156,7 +155,7 @@ impl Readings {
         }
         picture::sent(session, events, &mut |id, Content { mut items, agrees, is_heartbeat, .. }| {
             glance.now.direction().trim(&mut items);
-            let phrase = setter.fitted(&with_refusals(&items), 0, false, None, CONTENT);
+            let phrase = setter.fitted(&items, 0, false, None, CONTENT);
             let phrase = if phrase.is_cut { Phrase::default() } else { phrase };
             self.contents.insert(id, Carried { phrase, agrees, is_heartbeat });
         });

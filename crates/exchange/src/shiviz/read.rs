@@ -1,6 +1,5 @@
 //! Parses a log's text into executions.
 
-use netsplit_text::words::shortened;
 use super::govector::Part;
 use super::graph::{self, Clocked};
 use super::layout::{self, TIMESTAMPED, has_clocks};
@@ -9,6 +8,7 @@ use super::{CLOCK_FIRST, Event, Execution, Log, LogError, MOST_EVENTS, MOST_HOST
 use super::{clock, govector, header};
 use crate::pattern::{Found, Regex, TooLong};
 use netsplit_sim::NodeId;
+use netsplit_text::words::shortened;
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;

@@ -64,8 +64,6 @@ pub enum Promise {
     Unique,
     /// Each offset has one message, and clients see all messages in their order.
     OrderedLog,
-    /// One order of all writes explains every read, given its causes: see [`crate::causal::judge_convergence`].
-    CausalConvergence,
 }
 
 impl Promise {
@@ -74,14 +72,13 @@ impl Promise {
 
     /// All; of the standards, the strongest first.
     pub fn all() -> impl Iterator<Item = Promise> {
-        Standard::all().map(Promise::Standard).chain([Promise::CausalConvergence, Promise::Unique, Promise::OrderedLog])
+        Standard::all().map(Promise::Standard).chain([Promise::Unique, Promise::OrderedLog])
     }
 
     /// Its name, as the command takes it.
     pub fn name(self) -> &'static str {
         match self {
             Promise::Standard(standard) => standard.name(),
-            Promise::CausalConvergence => crate::causal::CONVERGENCE,
             Promise::Unique => "unique",
             Promise::OrderedLog => "ordered-log",
         }
@@ -224,7 +221,6 @@ impl Workload {
     pub fn promises(self) -> impl Iterator<Item = Promise> {
         Promise::all().filter(move |promise| match (self.object(), *promise) {
             (Some(Object::Set | Object::Counter), Promise::CONVERGENT) => true,
-            (Some(Object::Register | Object::Kv), Promise::CausalConvergence) => true,
             (Some(object), Promise::Standard(standard)) => object.standards().any(|other| other == standard),
             _ => *promise == self.usual_promise(),
         })
@@ -258,10 +254,6 @@ impl Workload {
                 let (verdict, anomaly) =
                     object.examine(initial, standard, calls, budget, *explain).map_err(Refusal::Unfit)?;
                 Finding::Verdict(verdict, anomaly)
-            }
-            (Some(object), Promise::CausalConvergence) => {
-                let (budget, initial) = (Budget { bytes, ..options.budget }, options.initial.as_deref());
-                Finding::Verdict(object.judge_causal_convergence(initial, calls, budget).map_err(Refusal::Unfit)?, None)
             }
             (_, Promise::Unique) => unique_ids::judge(calls)?,
             _ => kafka::judge(calls)?,

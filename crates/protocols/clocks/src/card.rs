@@ -30,5 +30,5 @@ pub fn broadcast(text: &str) -> Row {
 }
 
 pub fn no_link() -> Item {
-    Item::no(words("no link", "没有链路"))
+    Item::refusal(words("no link", "没有链路"))
 }

@@ -25,6 +25,8 @@ pub struct About {
     pub roles: &'static [Role],
     /// What must hold after every event.
     pub invariants: &'static [Invariant],
+    /// The consistency models that it promises beside that of [`Entry::promise`](crate::Entry::promise).
+    pub further_promises: &'static [netsplit_consistency::Level],
     /// The rules that can be broken on purpose; the position is the bug's number.
     pub bugs: &'static [Bug],
     /// The numbered pseudo-code; the position is what `Protocol::Line` converts to.
@@ -67,6 +69,7 @@ impl About {
         parts: &[Part { name: "node", prefix: "n", usual: 5, least: 1, is_client: false }],
         roles: &[],
         invariants: &[],
+        further_promises: &[],
         bugs: &[],
         lines: &[],
         ops: &[],

@@ -177,10 +177,6 @@ pub trait AnyWorld {
     fn snapshots(&self) -> Vec<crate::picture::Snapshot> {
         Vec::new()
     }
-    /// As [`Entry::PROMISES_CAUSAL_CONVERGENCE`](crate::Entry::PROMISES_CAUSAL_CONVERGENCE).
-    fn promises_causal_convergence(&self) -> bool {
-        false
-    }
     /// As [`Entry::HAS_LEADERS`](crate::Entry::HAS_LEADERS).
     fn has_leaders(&self) -> bool {
         true

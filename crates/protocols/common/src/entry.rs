@@ -54,13 +54,10 @@ pub trait Entry: Protocol {
     /// Its table of the start, and the settings that questions vary.
     const SETUP: Option<Setup<Self>> = None;
 
-    /// The strongest consistency model that clients may count on with these settings; nothing if it is no store.
+    /// The strongest of the [usual](Level::USUAL) consistency models that clients may count on with these settings; nothing if it is no store.
     fn promise(_config: &Self::Config) -> Option<Level> {
         None
     }
-
-    /// Whether clients may also count on causal convergence (Bouajjani et al. 2017), for which there is no [`Level`].
-    const PROMISES_CAUSAL_CONVERGENCE: bool = false;
 
     /// The current values of [`About::measures`].
     fn measure(_world: &World<Self>, _monitor: &Self::Monitor) -> Vec<u64> {

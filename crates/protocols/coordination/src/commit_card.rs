@@ -19,13 +19,13 @@ pub fn name(txn: Txn) -> Item {
 fn outcome(outcome: Outcome) -> Item {
     match outcome {
         Outcome::Committed => Item::yes(words("commit", "提交")),
-        Outcome::Aborted => Item::no(words("abort", "中止")),
+        Outcome::Aborted => Item::refusal(words("abort", "中止")),
     }
 }
 
 fn decision(latest: Option<(Txn, Option<Outcome>)>, undecided: Words) -> Row {
     let items = latest.map(|(txn, decided)| [decided.map_or_else(|| Item::note(undecided), outcome), name(txn)]);
-    Row::new(DECISION, items.into_iter().flatten()).may_refuse()
+    Row::new(DECISION, items.into_iter().flatten())
 }
 
 /// A coordinator's latest transaction, with the yes votes and the acknowledgements that it has for it.
@@ -56,13 +56,13 @@ pub fn participant<D: Doubt, R: Record>(holdings: &Holdings<D>, log: &[R], last:
     let doubt = holdings.in_doubt.keys().next_back().copied();
     let vote = match doubt {
         Some(_) => vec![Item::yes(words("yes", "赞成"))],
-        None if holdings.refuses() => vec![Item::no(words("next time", "下次反对"))],
+        None if holdings.refuses() => vec![Item::refusal(words("next time", "下次反对"))],
         None => Vec::new(),
     };
     let rows = [
         Row::keys(words("data", "数据"), data),
         decision(doubt.map(|txn| (txn, None)).or_else(|| last_decided(log)), words("unknown", "未知")),
-        Row::new(words("vote", "投票"), vote).may_refuse(),
+        Row::new(words("vote", "投票"), vote),
     ];
     Card::new(rows.into_iter().chain(last)).with_requests()
 }
@@ -111,12 +111,12 @@ pub fn request(op: &Op) -> Row {
 pub fn answer(op: &Op, ret: &Ret) -> Vec<Item> {
     vec![match (op, ret) {
         (_, Ret::Committed) => Item::yes(words("committed", "已提交")),
-        (_, Ret::Aborted) => Item::no(words("aborted", "已中止")),
+        (_, Ret::Aborted) => Item::refusal(words("aborted", "已中止")),
         (_, Ret::Ok) => Item::yes(words("ok", "成功")),
         (Op::Read { key }, Ret::Value(value)) => Value::keyed(key, value).into(),
         (_, Ret::Value(value)) => Value::new(value).into(),
         (_, Ret::Absent) => Item::word(words("no value", "没有值")),
-        (_, Ret::Locked) => Item::no(words("locked", "已锁定")),
-        (_, Ret::NotHere) => Item::no(words("not here", "不在此处")),
+        (_, Ret::Locked) => Item::refusal(words("locked", "已锁定")),
+        (_, Ret::NotHere) => Item::refusal(words("not here", "不在此处")),
     }]
 }

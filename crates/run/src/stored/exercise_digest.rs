@@ -194,6 +194,7 @@ fn level(level: Level) -> String {
         Level::MonotonicWrites => "monotonic-writes",
         Level::WritesFollowReads => "writes-follow-reads",
         Level::Convergent => "convergent",
+        Level::CausalConvergence => "causal-convergence",
     })
 }
 

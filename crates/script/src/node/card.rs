@@ -2,13 +2,13 @@
 //!
 //! Texts are data and have colours. Numbers are counters, except inside a list or a map and in a field called `value`.
 
-use netsplit_text::words::shortened;
 use super::{Answer, Deployment, Disk, Letter, Request, ScriptNode};
 use crate::design::NodeKind;
 use crate::value::Value;
-use netsplit_sim::card::{self, Card, Content, Item, Row, Topic, with_term, words};
+use netsplit_sim::card::{self, Card, Content, Item, Row, Topic, words};
 use netsplit_sim::{Bilingual, told};
 use netsplit_text::SharedSort;
+use netsplit_text::words::shortened;
 
 /// A card has at most so many rows.
 const ROWS: usize = 4;
@@ -104,9 +104,9 @@ pub fn answer(request: &Request, answer: &Answer) -> Vec<Item> {
             }
         }
         Answer::Absent => Item::word(words("no value", "没有值")),
-        Answer::CasFailed => Item::no(words("other value", "值不符")),
-        Answer::Refused { reason } => Item::No(same(&cut(reason))),
-        Answer::Unsupported => Item::no(words("unsupported", "不支持")),
+        Answer::CasFailed => Item::refusal(words("other value", "值不符")),
+        Answer::Refused { reason } => Item::Refusal(same(&cut(reason))),
+        Answer::Unsupported => Item::refusal(words("unsupported", "不支持")),
     }]
 }
 
@@ -206,7 +206,7 @@ fn datum(value: &Value) -> Option<card::Value> {
             let inner = field("value").or_else(|| field("entry"))?;
             let datum = field("key").map_or_else(|| datum(inner), |key| keyed(key, inner))?;
             Some(match field("term").map(label) {
-                Some(term) => with_term(datum, &term).detailed(told!("term {term}", "任期 {term}")),
+                Some(term) => datum.in_term(&term).detailed(told!("term {term}", "任期 {term}")),
                 None => datum,
             })
         }

@@ -1,6 +1,5 @@
 //! A node during one event, as the interpreter sees it.
 
-use netsplit_text::words::shortened;
 use super::protocol::answer;
 use super::timers::Timers;
 use super::{Answer, Deployment, Letter, Line, Script, Timer, list_of, parts};
@@ -11,6 +10,7 @@ use crate::mistake::Wrong;
 use crate::program::{Known, Message};
 use crate::value::{HEAVIEST, Size, Value};
 use netsplit_sim::{Cx, NodeId, OpId, Span, Trace, told};
+use netsplit_text::words::shortened;
 use std::cell::OnceCell;
 use std::ops::Range;
 

@@ -4,7 +4,7 @@ use super::given::field;
 use super::{Given, Mark};
 use crate::mistake::Wrong;
 use crate::value::Value;
-use netsplit_sim::card::{self, Item, Row, with_term, words};
+use netsplit_sim::card::{self, Item, Row, words};
 use netsplit_sim::{Bilingual, NodeId};
 
 pub(super) const MARKS: &[Mark] = &[
@@ -93,7 +93,7 @@ fn entry(given: &Given, entry: &Value) -> card::Value {
         _ => card::Value::new(given.text(entry)),
     };
     match field(entry, "term") {
-        Some(term) => with_term(value, given.text(term)),
+        Some(term) => value.in_term(given.text(term)),
         None => value,
     }
 }

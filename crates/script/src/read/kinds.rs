@@ -8,7 +8,6 @@ use crate::mistake::Mistake;
 use crate::program::Shown;
 use crate::value::Value;
 use netsplit_sim::told;
-use std::sync::Arc;
 
 /// More kinds of nodes are not possible.
 const MOST_KINDS: usize = 16;

@@ -31,7 +31,6 @@ pub use settings::review;
 pub use settings::{PROTOCOL, answers_within};
 pub use sightings::sometimes;
 
-use crate::design::CAUSAL_CONVERGENCE;
 use crate::node::{Deployment, ScriptNode};
 use crate::{Mistake, Value};
 use netsplit_common::about::{About, Bugs, words};
@@ -73,9 +72,9 @@ pub fn warnings(script: &str) -> Vec<Impossible> {
     crate::warnings(script).iter().map(|warning| placed("script", script, warning)).collect()
 }
 
-/// The strongest consistency model that a script or an exam promises.
+/// The strongest of the usual consistency models that a script or an exam promises.
 fn level(design: &Design) -> Option<Level> {
-    Level::ALL.into_iter().find(|level| design.promises.contains(&level.name()))
+    Level::USUAL.into_iter().find(|level| design.promises.contains(&level.name()))
 }
 
 /// What a script can promise of transactions, by the names that the checker has for it.
@@ -118,8 +117,7 @@ impl Config {
             return Err(Impossible::new("script", words).with("name", request.name));
         }
         for (setting, design) in std::iter::once(("script", &script)).chain(exam.iter().map(|exam| ("exam", exam))) {
-            let known = Level::ALL.iter().map(|level| level.name()).chain([CAUSAL_CONVERGENCE]);
-            let known = known.chain(ISOLATIONS);
+            let known = Level::ALL.iter().map(|level| level.name()).chain(ISOLATIONS);
             if let Some(name) = design.promises.iter().find(|name| known.clone().all(|it| it != **name)) {
                 let known: Vec<_> = known.map(|name| name.replace('-', "_")).collect();
                 let words = words(
@@ -194,9 +192,4 @@ impl Entry for Script {
         let greatest = |name: &str| views().filter_map(|view| view.value(name)).map(size).max().unwrap_or(0);
         judge.measured().map(greatest).collect()
     }
-}
-
-/// Whether a script or an exam says `promise causal_convergence`.
-pub fn promises_causal_convergence(design: &crate::Design) -> bool {
-    design.promises.contains(&crate::design::CAUSAL_CONVERGENCE)
 }

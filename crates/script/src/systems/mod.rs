@@ -121,7 +121,7 @@ impl System {
             ops: ops.collect::<Vec<_>>().leak(),
             invariants: invariants.collect::<Vec<_>>().leak(),
             measures: measures.collect::<Vec<_>>().leak(),
-            lines: narrated(own.lines, design, self.sentences).leak(),
+            lines: narrated(own.lines, &design, self.sentences).leak(),
             bugs: bugs.collect::<Vec<_>>().leak(),
             scenarios: self.scenarios,
             best_scenarios: self.best_scenarios,

@@ -1,7 +1,6 @@
 //! Goes through the handlers and their steps.
 
 use super::{Analysis, DEEPEST, MOST_CONSTANTS, Name, Use};
-use crate::design::Design;
 use crate::exam::Domain;
 use crate::parameter::Container;
 use crate::program::{Block, Deed, Handler, Message, Place, Variable};

@@ -1,11 +1,10 @@
 //! Whether a script's `promise` has had something to judge. A history without a read that finds a value keeps every
 //! consistency model.
 
-use netsplit_histories::causal::CONVERGENCE as CAUSAL_CONVERGENCE;
 use netsplit_histories::kv::{Input, Output};
 use netsplit_histories::verdict::Level;
 use netsplit_protocols::About;
-use netsplit_run::script::{self, script_promises_causal_convergence};
+use netsplit_run::script::{self};
 use netsplit_run::{Capabilities, OpNow, Scenario, transactions, verdicts};
 use netsplit_text::{Bilingual, told};
 use serde::{Deserialize, Serialize};
@@ -43,13 +42,11 @@ pub(super) fn stated(scenario: &Scenario) -> BTreeMap<String, Basis> {
         return promises;
     }
     let models = script::promised_models(scenario);
-    let has_causal_convergence = script_promises_causal_convergence(scenario);
-    let implies_convergence = has_causal_convergence || models.iter().any(|level| level.order().is_some());
+    let implies_convergence = models.iter().any(|level| level.is_at_least(Level::CausalConvergence));
     for level in models {
         let is_irrefutable = level == Level::Convergent && !implies_convergence;
         promises.insert(level.name().to_owned(), if is_irrefutable { Basis::Irrefutable } else { Basis::NoOperation });
     }
-    promises.extend(has_causal_convergence.then(|| (CAUSAL_CONVERGENCE.to_owned(), Basis::NoOperation)));
     promises.extend(script::isolation(scenario).map(|level| (level.name().to_owned(), Basis::NoTransaction)));
     promises
 }

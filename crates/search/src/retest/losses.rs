@@ -105,7 +105,7 @@ pub(super) fn idle_code(before: (&Scenario, &Covered), after: (&Scenario, &Cover
 /// never runs, or has a new condition that always comes out the same.
 pub(super) fn only_stops_code(find: &Scenario, changed: &Scenario, covered: &Covered) -> bool {
     let (Some(old), Some(new)) = (script::design(find), script::design(changed)) else { return false };
-    let (old_text, new_text) = (&old.program.text, &new.program.text);
+    let (old_text, new_text) = (&old.text, &new.text);
     let [old_rows, new_rows] = [old_text, new_text].map(|text| Vec::from_iter(text.lines().map(words)));
     // Only a line that is gone can have been shortened. A further copy of a line that stays is new code.
     let (mut gone, mut added) = (old_rows, Vec::new());

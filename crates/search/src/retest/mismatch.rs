@@ -8,9 +8,8 @@
 
 use super::outcome::{Outcome, tags_of};
 use crate::hunt::successes::served;
-use netsplit_analysis::flaws::{ANSWERED, Flaw, promises_causal_convergence};
+use netsplit_analysis::flaws::{ANSWERED, Flaw, promised_models};
 use netsplit_analysis::steps::{Action, Steps};
-use netsplit_histories::causal::CONVERGENCE as CAUSAL_CONVERGENCE;
 use netsplit_run::names::request_name;
 use netsplit_run::program::held;
 use netsplit_run::{Capabilities, Scenario, Session, Tree, open_to_judge, script};
@@ -162,11 +161,9 @@ fn parameters(run: &dyn Session, request: &Tree) -> BTreeSet<&'static str> {
 /// The name of the invariant or promise that the find violates, if the changed code lacks it.
 fn missing_promise(old: &dyn Session, new: &dyn Session, flaw: &Flaw) -> Option<&'static str> {
     let has = |run: &dyn Session, name: &str| run.about().invariants.iter().any(|it| it.name == name);
-    let promises = |level| new.promise() == Some(level) || script::promised_models(new.scenario()).contains(&level);
     match *flaw {
         Flaw::Invariant(name) if has(old, name) && !has(new, name) => Some(name),
-        Flaw::Consistency(level) if !promises(level) => Some(level.name()),
-        Flaw::CausalConvergence if !promises_causal_convergence(new) => Some(CAUSAL_CONVERGENCE),
+        Flaw::Consistency(level) if !promised_models(new).contains(&level) => Some(level.name()),
         Flaw::ScriptIsolation(isolation) if script::isolation(new.scenario()) != Some(isolation) => {
             Some(isolation.name())
         }

@@ -87,7 +87,7 @@ fn with_usual_network(scenario: Scenario) -> Scenario {
 /// The scenario with as many nodes as its script has by itself. Nothing if shrinking cannot have removed any.
 fn with_usual_nodes(scenario: &Scenario) -> Option<Scenario> {
     // Without messages, a further node is only a copy that knows nothing of the others.
-    if !can_lose_nodes(scenario) || script::design(scenario)?.program.messages.is_empty() {
+    if !can_lose_nodes(scenario) || script::design(scenario)?.messages.is_empty() {
         return None;
     }
     let mut larger = scenario.clone();

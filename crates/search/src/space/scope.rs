@@ -1,8 +1,7 @@
 //! The scope of an exploration: which of a scenario's promises it checks, and which it leaves out.
 
 use super::Bounds;
-use netsplit_analysis::flaws::promises_causal_convergence;
-use netsplit_histories::causal::CONVERGENCE as CAUSAL_CONVERGENCE;
+use netsplit_analysis::flaws::promised_models;
 use netsplit_run::fault_budget::FaultKind;
 use netsplit_run::tolerance::Tolerance;
 use netsplit_run::{Expectation, Scenario, Unplayable, locals, names, open_to_judge, script, sometimes};
@@ -38,10 +37,9 @@ impl Scope {
             Expectation::Consistent(level, true) => Some(*level),
             _ => None,
         });
-        let promised = session.promise().into_iter().chain(script::promised_models(scenario));
-        let mut models: Vec<_> = promised.chain(expected).map(|level| level.name()).collect();
+        let mut models: Vec<_> =
+            promised_models(&*session).into_iter().chain(expected).map(|level| level.name()).collect();
         models.extend(script::isolation(scenario).map(|isolation| isolation.name()));
-        models.extend(promises_causal_convergence(&*session).then_some(CAUSAL_CONVERGENCE));
         models.shared_sort();
         models.dedup();
         let unsought = sometimes::declared(scenario).into_iter().map(|it| it.name).collect();

@@ -18,6 +18,7 @@ use netsplit_analysis::Conclusion;
 use netsplit_analysis::assumptions::is_taken_over;
 use netsplit_analysis::flaws::Flaw;
 use netsplit_analysis::replay::{Judge, cut_short, first_flaw};
+use netsplit_histories::verdict::Level;
 use netsplit_run::branches::Branches;
 use netsplit_run::check::Unplayable;
 use netsplit_run::gallery::base;
@@ -130,7 +131,12 @@ pub fn link(
     let mut scenario = session.scenario().clone();
     let keeps_end = matches!(
         failure.as_ref().map(|failure| &failure.flaw),
-        Some(Flaw::Expectation(_) | Flaw::Deadlock | Flaw::CausalConvergence | Flaw::ScriptIsolation(_))
+        Some(
+            Flaw::Expectation(_)
+                | Flaw::Deadlock
+                | Flaw::Consistency(Level::CausalConvergence)
+                | Flaw::ScriptIsolation(_)
+        )
     );
     if !keeps_end {
         cut_short(&mut scenario, session.cursor().time);

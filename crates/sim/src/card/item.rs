@@ -1,8 +1,7 @@
 //! The pieces that cards and messages are made of.
 
-use netsplit_text::words;
-use super::meaning::Meaning;
 use crate::{Bilingual, Localise, NodeId, Span, told};
+use netsplit_text::words;
 use std::fmt::Display;
 
 /// One piece of a card or a message.
@@ -16,8 +15,10 @@ pub enum Item {
     Note(Bilingual),
     /// A good outcome, with a tick: `ok`, `commit`.
     Yes(Bilingual),
-    /// A refusal or a failure, with a cross: `abort`, `blocked`.
+    /// A failure, in red and with a cross: `blocked`, `stale`.
     No(Bilingual),
+    /// A no that is part of the protocol: `abort`, `no leader`. It is not red, because only a checker can say that an answer is wrong.
+    Refusal(Bilingual),
     /// A node's name.
     Node(NodeId),
     /// A clock vector or a version vector, by node id. Missing entries at the end are drawn as zeros.
@@ -40,8 +41,6 @@ pub enum Item {
     Span(Span),
     /// Items that are shown together or not at all: `n3 via n2`.
     Group(Vec<Item>),
-    /// A no that is not drawn in red. Cards, messages and answers never have it, because programs match [`Item::No`] there.
-    Refusal(Bilingual),
 }
 
 impl Item {
@@ -66,6 +65,10 @@ impl Item {
     pub fn no(text: impl Localise) -> Item {
         Item::No(text.localise())
     }
+    /// [`Item::Refusal`].
+    pub fn refusal(text: impl Localise) -> Item {
+        Item::Refusal(text.localise())
+    }
     /// [`Item::Votes`].
     pub fn votes(from: impl IntoIterator<Item = NodeId>, needed: usize) -> Item {
         Item::Votes { from: from.into_iter().collect(), needed }
@@ -73,14 +76,6 @@ impl Item {
     /// [`Item::Group`].
     pub fn group(items: impl IntoIterator<Item = Item>) -> Item {
         Item::Group(items.into_iter().collect())
-    }
-    /// The item for drawing, where a no is no failure.
-    pub fn to_refusal(&self) -> Item {
-        match self {
-            Item::No(text) => Item::Refusal(text.clone()),
-            Item::Group(parts) => Item::group(parts.iter().map(Item::to_refusal)),
-            other => other.clone(),
-        }
     }
     /// The item itself, or the items of a group.
     pub fn parts(&self) -> &[Item] {
@@ -140,13 +135,14 @@ pub struct Value {
     pub neutral: bool,
     /// What tells it from an equal value, shown where there is room: `term 2`.
     pub detail: Option<Bilingual>,
-    pub(super) term: Meaning<String>,
+    /// The term or ballot of an entry of a log: `3`, `2.1`.
+    pub term: Option<String>,
 }
 
 impl Value {
     /// A settled value.
     pub fn new(text: impl Display) -> Value {
-        Value { key: None, text: text.to_string(), settled: true, neutral: false, detail: None, term: Meaning(None) }
+        Value { key: None, text: text.to_string(), settled: true, neutral: false, detail: None, term: None }
     }
     /// The settled value of a key: `x=2`.
     pub fn keyed(key: impl Display, text: impl Display) -> Value {
@@ -161,6 +157,11 @@ impl Value {
     #[must_use]
     pub fn neutral(self) -> Value {
         Value { neutral: true, ..self }
+    }
+    /// Gives an entry of a log its term or ballot.
+    #[must_use]
+    pub fn in_term(self, term: impl Display) -> Value {
+        Value { term: Some(term.to_string()), ..self }
     }
     /// Adds a detail.
     #[must_use]

@@ -11,15 +11,13 @@
 //! ```
 
 mod item;
-pub(crate) mod meaning;
+mod topic;
 
 pub use item::{Item, Value, text};
-pub use meaning::{Topic, term_of, with_term};
 pub use netsplit_text::{Words, words};
+pub use topic::Topic;
 
-use netsplit_text::words;
 use crate::{Bilingual, Localise, NodeId, told};
-use meaning::Meaning;
 
 /// A row keeps at most so many of its values. The table of replicas shows them all, and a card as many as fit.
 pub const MOST_VALUES: usize = 32;
@@ -70,9 +68,8 @@ pub struct Row {
     pub kind: RowKind,
     /// How many more items there are: before those of a log, and after those of any other row.
     pub more: u64,
-    /// Whether an [`Item::No`] in it is part of the protocol, such as an abort, and no failure.
-    pub may_refuse: bool,
-    topic: Meaning<Topic>,
+    /// What it is about, if a picture looks for it.
+    pub topic: Option<Topic>,
 }
 
 /// What the items of a row are. Logs and keys are also lined up in the table of replicas.
@@ -105,24 +102,12 @@ impl Row {
             items: (first..=last).map(entry).collect(),
             kind: RowKind::Log,
             more: first - 1,
-            may_refuse: false,
-            topic: Meaning(None),
+            topic: None,
         }
     }
     /// A logical clock: [`Item::Vector`] or [`Item::number`].
     pub fn clock(label: impl Localise, stamp: Item) -> Row {
-        Row {
-            label: label.localise(),
-            items: vec![stamp],
-            kind: RowKind::Clock,
-            more: 0,
-            may_refuse: false,
-            topic: Meaning(None),
-        }
-    }
-    /// Says that a no in the row is no failure.
-    pub fn may_refuse(self) -> Row {
-        Row { may_refuse: true, ..self }
+        Row { label: label.localise(), items: vec![stamp], kind: RowKind::Clock, more: 0, topic: None }
     }
     /// The row in words. `names` are the nodes' names, by id.
     pub fn text(&self, names: &[String]) -> Bilingual {
@@ -145,7 +130,7 @@ impl Row {
             (least, Some(most)) if least == most => least,
             _ => all.count(),
         };
-        Row { label, items, kind, more: more as u64, may_refuse: false, topic: Meaning(None) }
+        Row { label, items, kind, more: more as u64, topic: None }
     }
 }
 

@@ -182,7 +182,9 @@ fn allows(only: &Option<Vec<String>>, name: &str) -> bool {
 pub(super) fn quorum_words(quorum: &Quorum) -> impl Iterator<Item = String> {
     quorum.label.iter().flat_map(Item::parts).filter_map(|item| match item {
         Item::Value(value) => Some(value.to_string()),
-        Item::Text(word) | Item::Note(word) | Item::Yes(word) | Item::No(word) => Some(word.en.clone()),
+        Item::Text(word) | Item::Note(word) | Item::Yes(word) | Item::No(word) | Item::Refusal(word) => {
+            Some(word.en.clone())
+        }
         _ => None,
     })
 }

@@ -9,11 +9,7 @@ use netsplit_sim::{EventId, Time};
 ///
 /// # Errors
 /// What the step asks for cannot be done.
-pub fn take(
-    step: &Step,
-    session: &mut Box<dyn Session>,
-    until: Time,
-) -> Result<Option<EventId>, Refusal> {
+pub fn take(step: &Step, session: &mut Box<dyn Session>, until: Time) -> Result<Option<EventId>, Refusal> {
     let over = play(step, &mut **session, until)?;
     if let Some(rerun) = &step.rerun {
         *session = start_again(rerun, &**session)?;

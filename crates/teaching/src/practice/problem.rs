@@ -72,7 +72,10 @@ impl Problem {
 
     /// All right answers in words, for a key.
     pub fn write_right(&self) -> Bilingual {
-        Bilingual::joined(&Vec::from_iter(self.right.iter().map(|answer| self.form.write(answer))), words("; or ", "；或 "))
+        Bilingual::joined(
+            &Vec::from_iter(self.right.iter().map(|answer| self.form.write(answer))),
+            words("; or ", "；或 "),
+        )
     }
 
     /// Why an answer that fits the form is wrong, or right.

@@ -18,7 +18,7 @@ mod valency;
 pub use counts::{Count, CountUnit, Counted, figure};
 pub use game::{Act, Game};
 pub use pages::PAGES;
-pub use pictures::{show_of, request_times, wrong_nodes};
+pub use pictures::{request_times, show_of, wrong_nodes};
 pub use schedule::{Choice, Schedule, Scheduler};
 pub use texts::text;
 pub use valency::{Configuration, Memory, Reach, ValencySearch};

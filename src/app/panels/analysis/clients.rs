@@ -12,10 +12,9 @@ use crate::app::state::analysis::consistency::ConsistencyState;
 use crate::app::state::playing::describe;
 use crate::app::state::playing::run::CurrentRun;
 use crate::locale::{Language, Localise, Words, word};
-use netsplit_analysis::flaws::promises_causal_convergence;
+use netsplit_analysis::flaws::promised_models;
 use netsplit_analysis::picture;
 use netsplit_analysis::why::{contradiction_in_words, edge_in_words};
-use netsplit_draw::with_refusals;
 use netsplit_histories::verdict::{Level, Refutation, Verdict};
 use netsplit_run::link::Diagram;
 use netsplit_run::verdicts::Judged;
@@ -67,7 +66,7 @@ fn judgement(app: &App, run: &CurrentRun, consistency: &ConsistencyState, langua
                 <div class="guarantees">{ for guarantees }</div>
                 { one(Level::Convergent) }
             </div>
-            if promises_causal_convergence(run.session()) { <p class="meaning" data-also-promised="">{ language.of(ALSO_PROMISED) }</p> }
+            if promised_models(run.session()).contains(&Level::CausalConvergence) { <p class="meaning" data-also-promised="">{ language.of(meaning(Level::CausalConvergence)) }</p> }
             <div class="shown" data-shown={chosen.level.name()}>
                 <p class="meaning">{ language.of(meaning(chosen.level)) }</p>
                 { witness(app, run, chosen, &consistency.asked().history, language) }
@@ -170,7 +169,7 @@ fn op_row(app: &App, run: &CurrentRun, op: &OpNow, language: Language, at: usize
     let (asked, answer) = picture::operation(run.session(), op);
     let answer = match answer.zip(op.answer.as_ref()) {
         Some((answer, (_, when, _))) => {
-            html! { <>{ items.all(&with_refusals(&answer)) }{ "· " }{ describe::span(when.since(op.invoked.1)) }</> }
+            html! { <>{ items.all(&answer) }{ "· " }{ describe::span(when.since(op.invoked.1)) }</> }
         }
         None => html! { language.of(word::PENDING) },
     };
@@ -193,5 +192,6 @@ fn meaning(level: Level) -> Words {
         Level::MonotonicWrites => word::MONOTONIC_WRITES_MEANS,
         Level::WritesFollowReads => word::WRITES_FOLLOW_READS_MEANS,
         Level::Convergent => word::CONVERGENT_MEANS,
+        Level::CausalConvergence => ALSO_PROMISED,
     }
 }

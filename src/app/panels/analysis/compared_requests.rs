@@ -6,7 +6,6 @@ use crate::app::state::playing::run::CurrentRun;
 use crate::locale::Language;
 use netsplit_analysis::compare::{ComparedRequest, Noticed, Side};
 use netsplit_analysis::picture;
-use netsplit_draw::with_refusals;
 use netsplit_run::OpNow;
 use netsplit_sim::EventId;
 use netsplit_text::{Bilingual, Words, told, words};
@@ -71,7 +70,7 @@ pub(super) fn list(
             || (request.invoked.0, language.of(NO_ANSWER).to_owned()),
             |(event, at, _)| (*event, describe::span(at.since(request.invoked.1))),
         );
-        html! { <>{ items.all(&with_refusals(&answer.unwrap_or_default())) }<button type="button" class="link" onclick={go(side, event)}>{ text }</button></> }
+        html! { <>{ items.all(&answer.unwrap_or_default()) }<button type="button" class="link" onclick={go(side, event)}>{ text }</button></> }
     };
     let entry = |ComparedRequest { sides, .. }: &ComparedRequest| {
         let (run, request) = runs.iter().zip(sides).find_map(|(run, request)| Some((run, request.as_ref()?)))?;

@@ -1,6 +1,5 @@
 //! Compares two branches: their space-time diagrams, one above the other, and a list of differences.
 
-use netsplit_text::words::shortened;
 use super::compared_requests::{self, letter};
 use crate::app::actions::analysis::compare;
 use crate::app::actions::playing::run;
@@ -20,6 +19,7 @@ use netsplit_run::{Selection, StateNow};
 use netsplit_sim::trace::EventRow;
 use netsplit_sim::{EventId, NodeId};
 use netsplit_text::SharedSort;
+use netsplit_text::words::shortened;
 use serde_json::{Map, Value};
 use std::sync::LazyLock;
 use yew::prelude::*;

@@ -12,7 +12,6 @@ use crate::app::state::playing::run::CurrentRun;
 use crate::locale::{Language, word};
 use netsplit_analysis::picture;
 use netsplit_analysis::picture::diagram::is_client;
-use netsplit_draw::with_refusals;
 use netsplit_protocols::picture::PictureKind;
 use netsplit_run::script::design;
 use netsplit_sim::{EventId, NodeId};
@@ -81,7 +80,7 @@ fn answer(run: &CurrentRun, event: EventId, language: Language) -> Option<Html> 
     let (answer, _) = request.answer.as_ref().filter(|(_, took)| request.invoked + *took >= row.at)?;
     let items = Items { names: run.names(), language };
     Some(html! {
-        <span>{ language.either(&request.asked.label) }{ " " }{ items.all(&request.asked.items) }{ "→ " }{ items.all(&with_refusals(answer)) }</span>
+        <span>{ language.either(&request.asked.label) }{ " " }{ items.all(&request.asked.items) }{ "→ " }{ items.all(answer) }</span>
     })
 }
 

@@ -5,7 +5,7 @@ use crate::app::icons::{Icon, icon};
 use crate::app::state::playing::describe;
 use crate::locale::{Language, word};
 use netsplit_analysis::picture::{tone, value_text};
-use netsplit_draw::{dots, row_with_refusals, with_refusals};
+use netsplit_draw::dots;
 use netsplit_sim::card::{self, Content, Item, Row, RowKind, Value};
 use netsplit_sim::{NodeId, told};
 use yew::prelude::*;
@@ -28,7 +28,6 @@ impl Items<'_> {
     }
 
     fn row(&self, row: &Row, most: usize) -> Html {
-        let row = row_with_refusals(row.clone());
         let cut = row.items.len().saturating_sub(most);
         let more = row.more + cut as u64;
         let count = match row.kind {
@@ -54,7 +53,7 @@ impl Items<'_> {
             true => outcome(true, self.language.of(word::ANSWER_YES)),
             false => refusal(self.language.of(word::ANSWER_NO)),
         };
-        html! { <>{ for content.agrees.map(answer) }{ " " }{ self.all(&with_refusals(&content.items)) }</> }
+        html! { <>{ for content.agrees.map(answer) }{ " " }{ self.all(&content.items) }</> }
     }
 
     /// Items one after the other.

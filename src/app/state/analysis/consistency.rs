@@ -143,7 +143,7 @@ impl ConsistencyState {
         for message in messages {
             match message {
                 WorkerMessage::News(News::Judged(judged)) => self.judging.1.push(judged),
- WorkerMessage::News(_) => {}
+                WorkerMessage::News(_) => {}
                 WorkerMessage::Done => {
                     self.unanswered = false;
                     news = true;

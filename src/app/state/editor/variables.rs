@@ -8,7 +8,7 @@ use netsplit_run::Recorded;
 use netsplit_script::script::running_design;
 use netsplit_script::{Output, flow};
 use netsplit_sim::trace::What;
-use netsplit_sim::{EventId, InterventionKind, NodeId};
+use netsplit_sim::{EventId, NodeId};
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
 
@@ -30,13 +30,7 @@ impl Variables {
         let row = session.trace().event(event)?;
         let node = row.somewhere()?;
         let (now, before) = if state.editor.is_javascript {
-            let is_crash = |index: u32| {
-                matches!(
-                    session.trace().faults()[index as usize].kind,
-                    InterventionKind::Crash | InterventionKind::Wipe
-                )
-            };
-            if matches!(row.what, What::Fault(index) if is_crash(index)) {
+            if matches!(row.what, What::Fault(index) if session.trace().faults()[index as usize].kind.is_crash()) {
                 return None;
             }
             (of_javascript(state, event)?, of_javascript(state, row.before))

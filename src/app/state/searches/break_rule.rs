@@ -104,8 +104,10 @@ impl RuleTrial {
         let has_news = !messages.is_empty();
         for message in messages {
             match message {
-                WorkerMessage::News(News::Bug(report)) => self.error = self.read(report).err().map(WorkerError::Exception),
- WorkerMessage::News(News::Notes(notes)) => self.notes = notes,
+                WorkerMessage::News(News::Bug(report)) => {
+                    self.error = self.read(report).err().map(WorkerError::Exception)
+                }
+                WorkerMessage::News(News::Notes(notes)) => self.notes = notes,
                 WorkerMessage::Failed(reason) => self.error = Some(reason),
                 WorkerMessage::News(_) | WorkerMessage::Done => {}
             }

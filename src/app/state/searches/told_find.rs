@@ -121,7 +121,7 @@ impl FindSearch {
                         ChangeNews::Unsafe(run) => unsafe_run = Some((nth, *run)),
                         ChangeNews::Stalls(run) => self.stall = self.stall.take().or(Some(*run)),
                     },
-WorkerMessage::News(News::Notes(notes)) => self.notes = notes,
+                    WorkerMessage::News(News::Notes(notes)) => self.notes = notes,
                     WorkerMessage::Failed(error) => self.error = Some(error),
                     WorkerMessage::News(_) | WorkerMessage::Done => {}
                 }

@@ -219,7 +219,7 @@ fn script_row(session: &dyn Session, now: &NodeNow) -> Option<LogRow> {
     let log = Topic::Log.find(&card).filter(|row| row.kind == RowKind::Log)?;
     let mut term = None;
     for row in &card.rows {
-        if let Some(Topic::Term(number)) = Topic::of(row) {
+        if let Some(Topic::Term(number)) = row.topic {
             term = number;
         }
     }

@@ -240,7 +240,7 @@ impl Cluster<'_> {
         let (members, all) = (counted(&status.items), leader.configuration().all().count());
         let is_older = leader.log().last_term() < term;
         row.remark = remark(status);
-        if Topic::of(status) == Some(Topic::Confirmations) {
+        if status.topic == Some(Topic::Confirmations) {
             (row.supporters, row.read) = (members, Some(Read::Waiting));
             return told!(
                 "A read waits until a majority confirms that {name} still leads",
@@ -283,7 +283,7 @@ impl Cluster<'_> {
                 "A majority has confirmed {name}, so it answers the read",
                 "多数派已确认 {name}，所以它响应读请求"
             ),
-            _ if Topic::of(status) != Some(Topic::Copies) || (is_older && !is_open) => {
+            _ if status.topic != Some(Topic::Copies) || (is_older && !is_open) => {
                 told!("{name} leads term {term}", "{name} 是任期 {term} 的领导者")
             }
             _ if !is_open => committed_text(name, &entry, row.entry(last).and_then(|it| it.no_effect)),
@@ -375,7 +375,7 @@ impl Cluster<'_> {
             _ => told!("a majority confirmed the leader", "多数派确认了领导者"),
         };
         let read = requests(self.session).into_iter().max_by_key(|it| it.id.0)?;
-        if Topic::of(&read.asked) != Some(Topic::Read) {
+        if read.asked.topic != Some(Topic::Read) {
             return None;
         }
         let answer = read.answer?.0.into_iter().next()?;

@@ -4,7 +4,7 @@ use crate::picture::no_effect::NoEffect;
 use crate::picture::tone::{tone, value_text};
 use netsplit_program::{LogEntry, Replica};
 use netsplit_run::{NodeNow, Session};
-use netsplit_sim::card::{Item, MOST_VALUES, Row, Value, term_of, text};
+use netsplit_sim::card::{Item, MOST_VALUES, Row, Value, text};
 use netsplit_sim::{Bilingual, Condition, Localise, NodeId, Prominence, Span, told};
 
 /// The text of a row has so many of its last entries.
@@ -153,7 +153,7 @@ impl LogRow {
                 Item::Value(value) => value.clone(),
                 _ => Value::new(text(item.parts(), session.names()).en),
             };
-            let term = term_of(&value).map(str::to_owned);
+            let term = value.term.clone();
             let (command, tone) = (value_text(&value), tone(&value));
             LogCell { index, command, term, tone, is_committed: value.settled, no_effect: None, is_bare: false }
         };

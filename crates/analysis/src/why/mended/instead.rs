@@ -118,8 +118,8 @@ impl Divergence {
         let (mut outcomes, mut values) = (Vec::new(), Vec::new());
         for condition in &path {
             let Some(text) = outcome(&path, condition) else { continue };
-            let row = original.program.text.lines().nth(condition.row as usize - 1)?.trim();
-            let is_kept = changed.program.text.lines().any(|it| it.trim() == row);
+            let row = original.text.lines().nth(condition.row as usize - 1)?.trim();
+            let is_kept = changed.text.lines().any(|it| it.trim() == row);
             let is_same = own.iter().any(|it| it.text == condition.text && it.outcome == condition.outcome);
             if is_kept || is_same || outcomes.contains(&text) || outcomes.len() == MOST_CONDITIONS {
                 continue;

@@ -167,7 +167,7 @@ impl Fault {
     }
 
     pub fn is_crash(&self) -> bool {
-        matches!(self.kind, InterventionKind::Crash | InterventionKind::Wipe)
+        self.kind.is_crash()
     }
 
     /// Whether it is of a kind that a repair ends.
@@ -288,11 +288,12 @@ impl Record {
 
     /// What ends a fault.
     pub fn repair(&self, fault: &Fault) -> Option<&Fault> {
-        use InterventionKind::{Crash, Cut, Heal, Mend, Partition, Pause, Restart, Resume, Wipe};
+        use InterventionKind::{Cut, Heal, Mend, Partition, Pause, Restart, Resume};
         let later = self.faults.partition_point(|it| it.event <= fault.event);
         self.faults[later..].iter().find(|it| match (fault.kind, it.kind) {
             (Partition | Cut, Heal) | (Partition, Partition) => !fault.is_repair(),
-            (Crash | Wipe, Restart) | (Pause, Resume) | (Cut, Mend) => it.nodes == fault.nodes,
+            (kind, Restart) if kind.is_crash() => it.nodes == fault.nodes,
+            (Pause, Resume) | (Cut, Mend) => it.nodes == fault.nodes,
             _ => false,
         })
     }

@@ -13,7 +13,7 @@ pub use records::Record;
 use records::best_records;
 use std::collections::BTreeMap;
 pub use vocabulary::mentions;
-use vocabulary::{IDS, LINKS, LOGINS, MAILS, NAMES};
+use vocabulary::{IDS, LOGINS, MAILS};
 
 /// A larger table is no class.
 const MOST_COLUMNS: usize = 1_000;

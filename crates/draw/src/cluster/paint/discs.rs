@@ -4,7 +4,6 @@ use super::Painter;
 use crate::cluster::layout::NAMED;
 use crate::geometry::point;
 use crate::metrics::Font;
-use crate::palette::Ink;
 use crate::surface::Align;
 use crate::{Standing, Thing, marks, signs};
 use netsplit_analysis::picture::{Symbol, tone};

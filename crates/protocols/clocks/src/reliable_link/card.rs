@@ -52,8 +52,8 @@ pub(super) fn request(Op::Send { text }: &Op) -> Row {
 pub(super) fn answer(ret: &Ret) -> Vec<Item> {
     vec![match ret {
         Ret::Delivered => Item::yes(DELIVERED),
-        Ret::GaveUp => Item::no(words("gave up", "已放弃")),
-        Ret::NotASender => Item::no(words("no sender", "不是发送方")),
+        Ret::GaveUp => Item::refusal(words("gave up", "已放弃")),
+        Ret::NotASender => Item::refusal(words("no sender", "不是发送方")),
     }]
 }
 

@@ -23,7 +23,7 @@ pub(super) fn request(op: &Op) -> Row {
 pub(super) fn answer(op: &Op, ret: &Ret) -> Vec<Item> {
     let order = match ret {
         Ret::At(event) => return vec![Item::note(words("event", "事件")), Item::number(event)],
-        Ret::Unheard => return vec![Item::no(words("not heard", "未听说"))],
+        Ret::Unheard => return vec![Item::refusal(words("not heard", "未听说"))],
         Ret::NoLink => return vec![no_link()],
         Ret::Is(Order::Concurrent) => return vec![Item::word(words("concurrent", "并发"))],
         Ret::Is(Order::Equal) => return vec![Item::word(words("equal", "相等"))],

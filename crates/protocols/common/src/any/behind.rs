@@ -293,9 +293,6 @@ impl<P: Entry> AnyWorld for World<P> {
     fn snapshots(&self) -> Vec<crate::picture::Snapshot> {
         P::snapshots(self)
     }
-    fn promises_causal_convergence(&self) -> bool {
-        P::PROMISES_CAUSAL_CONVERGENCE
-    }
     fn has_leaders(&self) -> bool {
         P::HAS_LEADERS
     }

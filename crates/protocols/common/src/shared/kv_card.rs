@@ -32,12 +32,14 @@ pub fn answer(key: Option<&str>, ret: &Ret) -> Vec<Item> {
         Ret::Ok => Item::yes(words("ok", "成功")),
         Ret::Value(value) => key.map_or_else(|| Value::new(value), |key| Value::keyed(key, value)).into(),
         Ret::Absent => Item::word(words("no value", "没有值")),
-        Ret::CasFailed => Item::no(words("other value", "值不符")),
-        Ret::NotLeader { hint: Some(leader) } => Item::group([Item::no(words("ask", "请找")), Item::Node(*leader)]),
-        Ret::NotLeader { hint: None } => Item::no(words("no leader", "无领导者")),
-        Ret::Unsupported => Item::no(words("unsupported", "不支持")),
-        Ret::NotHere => Item::no(words("not here", "不在此处")),
-        Ret::Refused { .. } => Item::no(words("refused", "被拒绝")),
+        Ret::CasFailed => Item::refusal(words("other value", "值不符")),
+        Ret::NotLeader { hint: Some(leader) } => {
+            Item::group([Item::refusal(words("ask", "请找")), Item::Node(*leader)])
+        }
+        Ret::NotLeader { hint: None } => Item::refusal(words("no leader", "无领导者")),
+        Ret::Unsupported => Item::refusal(words("unsupported", "不支持")),
+        Ret::NotHere => Item::refusal(words("not here", "不在此处")),
+        Ret::Refused { .. } => Item::refusal(words("refused", "被拒绝")),
         Ret::Keys(keys) => return keys.iter().map(Item::number).collect(),
     };
     vec![one]

@@ -5,7 +5,7 @@ use super::{
 };
 use netsplit_common::shared::disk_card::{entry_at, with_crashed};
 use netsplit_common::shared::kv_card;
-use netsplit_sim::card::{Card, Content, Item, Quorum, Row, Topic, Value, Words, with_term, words};
+use netsplit_sim::card::{Card, Content, Item, Quorum, Row, Topic, Value, Words, words};
 use netsplit_sim::{World, told};
 
 pub(super) use kv_card::request;
@@ -76,7 +76,7 @@ pub(super) fn acceptor(settings: &Settings, vows: &Vows) -> Card {
 }
 
 fn accepted_in(it: &Command, ballot: Ballot) -> Value {
-    with_term(command(it, false), ballot).detailed(told!("ballot {ballot}", "提案 {ballot}"))
+    command(it, false).in_term(ballot).detailed(told!("ballot {ballot}", "提案 {ballot}"))
 }
 
 fn ballot(ballot: Ballot) -> Item {

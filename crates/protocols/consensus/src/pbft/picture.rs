@@ -212,7 +212,7 @@ fn add_reply(phases: &mut Phases, client: &Client, event: &Replayed<Pbft>) {
     let is_awaited = client.waiting().is_some_and(|(id, _)| round.keys.contains(&request_key(*id)));
     let mut mark = Mark::default();
     if let Some((_, ret)) = client.believed().filter(|_| event.ran(Line::Believe)) {
-        mark.items = kv_card::answer(None, ret).iter().map(Item::to_refusal).collect();
+        mark.items = kv_card::answer(None, ret);
         round.is_over = true;
     } else {
         let groups = client.replies.values().map(|ret| {

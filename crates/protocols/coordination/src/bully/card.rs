@@ -44,6 +44,6 @@ pub(super) fn answer(ret: &Ret) -> Vec<Item> {
 fn believed(leader: Option<NodeId>) -> Vec<Item> {
     match leader {
         Some(leader) => vec![Item::group([Item::note(LEADER), Item::Node(leader)])],
-        None => vec![Item::no(words("no leader", "无领导者"))],
+        None => vec![Item::refusal(words("no leader", "无领导者"))],
     }
 }

@@ -103,9 +103,9 @@ pub(super) fn answer(ret: &Ret) -> Vec<Item> {
     vec![match ret {
         Ret::Held(number) => return vec![Item::yes(HELD), token(*number)],
         Ret::Ok => Item::yes(words("ok", "成功")),
-        Ret::Busy => Item::no(words("busy", "被占用")),
-        Ret::NotHeld => Item::no(words("not held", "未持有")),
-        Ret::Rejected => Item::no(words("rejected", "被拒绝")),
-        Ret::NotHere => Item::no(words("not here", "不在此处")),
+        Ret::Busy => Item::refusal(words("busy", "被占用")),
+        Ret::NotHeld => Item::refusal(words("not held", "未持有")),
+        Ret::Rejected => Item::refusal(words("rejected", "被拒绝")),
+        Ret::NotHere => Item::refusal(words("not here", "不在此处")),
     }]
 }

@@ -36,6 +36,6 @@ pub(super) fn answer(ret: &Ret) -> Vec<Item> {
     vec![match ret {
         Ret::Ok => Item::yes(words("started", "已开始")),
         Ret::Leader(id) => token(Token::Elected(*id)),
-        Ret::Nobody => Item::no(words("no leader", "无领导者")),
+        Ret::Nobody => Item::refusal(words("no leader", "无领导者")),
     }]
 }

@@ -54,6 +54,6 @@ pub(super) fn answer(ret: &Ret) -> Vec<Item> {
     vec![match ret {
         Ret::Ok => Item::yes(words("ok", "成功")),
         Ret::Known => Item::yes(words("known", "已听说")),
-        Ret::Unknown => Item::no(words("unknown", "未听说")),
+        Ret::Unknown => Item::refusal(words("unknown", "未听说")),
     }]
 }

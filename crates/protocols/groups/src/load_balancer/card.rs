@@ -53,7 +53,7 @@ pub(super) fn request() -> Row {
 }
 
 pub(super) fn answer(ret: &Ret) -> Vec<Item> {
-    vec![if *ret == Ret::Ok { Item::yes(outcome(*ret)) } else { Item::no(outcome(*ret)) }]
+    vec![if *ret == Ret::Ok { Item::yes(outcome(*ret)) } else { Item::refusal(outcome(*ret)) }]
 }
 
 fn outcome(ret: Ret) -> Words {

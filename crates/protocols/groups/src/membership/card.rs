@@ -38,7 +38,7 @@ fn news(records: &Records) -> Vec<Item> {
         let status = match record.status {
             Status::Active => Item::yes(ACTIVE),
             Status::Suspect => Item::word(words("suspected", "被怀疑")),
-            Status::Failed => Item::no(FAILED),
+            Status::Failed => Item::refusal(FAILED),
             Status::Left => Item::note(words("left", "已离开")),
         };
         Item::group([Item::Node(node), status])
@@ -59,7 +59,7 @@ pub(super) fn content(msg: &Msg) -> Content {
         }
         Msg::PingReq { target, number } => Content::new([Item::Node(*target), probe(number)]),
         Msg::Join { key: KEY, .. } => Content::default(),
-        Msg::Join { .. } => Content::new([Item::no(refusal(Refusal::NotAuthenticated))]),
+        Msg::Join { .. } => Content::new([Item::refusal(refusal(Refusal::NotAuthenticated))]),
         Msg::Welcome { incarnation: number, .. } => Content::new([incarnation(*number)]).agreeing(true),
         Msg::Outdated { incarnation: number } => Content::new([incarnation(*number)]).agreeing(false),
         Msg::Refused { why } => Content::new([Item::note(refusal(*why))]).agreeing(false),
@@ -87,7 +87,7 @@ pub(super) fn request(op: &Op) -> Row {
 pub(super) fn answer(ret: &Ret) -> Vec<Item> {
     match ret {
         Ret::Ok => vec![Item::yes(words("ok", "成功"))],
-        Ret::Refused(why) => vec![Item::no(refusal(*why))],
+        Ret::Refused(why) => vec![Item::refusal(refusal(*why))],
         Ret::Members(members) => members.iter().copied().map(Item::Node).collect(),
     }
 }

@@ -86,9 +86,9 @@ pub(super) fn request(Op::Send { to }: &Op) -> Row {
 pub(super) fn answer(ret: &Ret) -> Vec<Item> {
     let (end, hops) = match ret {
         Ret::Arrived { hops } => (Item::yes(words("arrived", "已到达")), hops),
-        Ret::NoRoute { hops } => (Item::no(NO_ROUTE), hops),
-        Ret::Expired { hops } => (Item::no(words("expired", "已过期")), hops),
-        Ret::Lost => return vec![Item::no(words("lost", "已丢失"))],
+        Ret::NoRoute { hops } => (Item::refusal(NO_ROUTE), hops),
+        Ret::Expired { hops } => (Item::refusal(words("expired", "已过期")), hops),
+        Ret::Lost => return vec![Item::refusal(words("lost", "已丢失"))],
     };
     vec![end, Item::note(told!("hop {hops}", "第 {hops} 跳"))]
 }

@@ -6,9 +6,7 @@ use super::{
 };
 use netsplit_common::shared::disk_card::{entry_at, with_crashed};
 use netsplit_common::shared::{kv, kv_card};
-use netsplit_sim::card::{
-    Card, Content, Item, MOST_VALUES, Quorum, Row, RowKind, Topic, Value, Words, with_term, words,
-};
+use netsplit_sim::card::{Card, Content, Item, MOST_VALUES, Quorum, Row, RowKind, Topic, Value, Words, words};
 use netsplit_sim::{NodeId, Span, World, told};
 use std::cmp::Reverse;
 
@@ -64,7 +62,7 @@ fn entry(entry: &Entry) -> Value {
             Value::new(format!("config {}{next}", configuration.servers.len())).neutral()
         }
     };
-    with_term(value, entry.term).detailed(told!("term {}", "任期 {}", entry.term))
+    value.in_term(entry.term).detailed(told!("term {}", "任期 {}", entry.term))
 }
 
 /// Whom a server follows or has voted for, or whose answers it is counting.
@@ -85,7 +83,7 @@ fn election(server: &Server, counted: Span) -> Row {
                 let confirms = |id| id == me || server.queries.confirms(id);
                 Topic::Confirmations.mark(Row::new(words("confirmed", "已确认"), tally(server, confirms)))
             } else if server.commit_index >= last && server.settings.config.reads == Reads::Lease {
-                Row::new(words("lease", "租约"), [lease(server, counted)]).may_refuse()
+                Row::new(words("lease", "租约"), [lease(server, counted)])
             } else if last > 0 {
                 Topic::Copies.mark(Row::new(words("known copies", "已知副本"), tally(server, stores)))
             } else {
@@ -98,7 +96,7 @@ fn election(server: &Server, counted: Span) -> Row {
 /// What is left of a leader's lease, by its own clock.
 fn lease(server: &Server, counted: Span) -> Item {
     match server.lease().map_or(Span::ZERO, |end| Span(end.0.saturating_sub(counted.0))) {
-        Span::ZERO => Item::no(words("none", "无")),
+        Span::ZERO => Item::refusal(words("none", "无")),
         left => Item::Span(left),
     }
 }

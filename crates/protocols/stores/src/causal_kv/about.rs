@@ -3,6 +3,7 @@
 use netsplit_common::TimerAction;
 use netsplit_common::about::{About, Bug, Invariant, Measure, Part, Role, scenario, words};
 use netsplit_common::shared::answers::EVERY_REQUEST;
+use netsplit_consistency::Level;
 use netsplit_sim::Span;
 
 /// The store, described.
@@ -27,6 +28,7 @@ pub const ABOUT: About = About {
         Role { name: "asking", word: words("waiting client", "等待中的客户端"), letter: "A" },
     ],
     invariants: INVARIANTS,
+    further_promises: &[Level::CausalConvergence],
     bugs: BUGS,
     lines: super::LINES,
     ops: netsplit_common::shared::kv::OPS,

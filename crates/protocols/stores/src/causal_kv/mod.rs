@@ -222,8 +222,6 @@ impl netsplit_common::Entry for CausalKv {
     fn promise(_config: &Config) -> Option<Level> {
         Some(Level::Convergent)
     }
-    const PROMISES_CAUSAL_CONVERGENCE: bool = true;
-
     fn picture(world: &World<Self>, _latest: Option<&LatestRequest<Self>>) -> Option<Picture> {
         picture::picture(world)
     }

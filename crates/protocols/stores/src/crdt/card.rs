@@ -80,6 +80,6 @@ pub(super) fn answer(_op: &Op, ret: &Ret) -> Vec<Item> {
     match ret {
         Ret::Ok => vec![Item::yes(words("ok", "成功"))],
         Ret::Values(values) => items(values),
-        Ret::Unsupported => vec![Item::no(words("unsupported", "不支持"))],
+        Ret::Unsupported => vec![Item::refusal(words("unsupported", "不支持"))],
     }
 }

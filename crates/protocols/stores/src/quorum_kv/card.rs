@@ -106,7 +106,7 @@ pub(super) fn content(msg: &Msg) -> Content {
             Content::new(versions(Some(&doubt.key), &doubt.siblings).map(|it| it.settled(false).into()))
         }
         Msg::Vote { yes, .. } => Content::default().agreeing(*yes),
-        Msg::Decision { outcome: Outcome::Aborted, .. } => Content::new([Item::no(words("abort", "中止"))]),
+        Msg::Decision { outcome: Outcome::Aborted, .. } => Content::new([Item::refusal(words("abort", "中止"))]),
         Msg::Decision { .. } => Content::new([Item::yes(words("commit", "提交"))]),
         Msg::Inquire { .. } => Content::default(),
     }
@@ -136,7 +136,7 @@ fn result(key: Option<&Text>, ret: &Ret) -> Vec<Item> {
             let values = values.iter().map(|it| value(key, Some(it)).into());
             values.chain([Item::note(words("conflict", "冲突"))]).collect()
         }
-        Ret::Trouble(Trouble::Unavailable) => vec![Item::no(words("unavailable", "不可用"))],
+        Ret::Trouble(Trouble::Unavailable) => vec![Item::refusal(words("unavailable", "不可用"))],
     }
 }
 

@@ -64,6 +64,6 @@ fn result(key: Option<&Text>, ret: &Ret) -> Vec<Item> {
             held.iter().map(|(node, keys)| Item::group([Item::Node(*node), Item::number(keys)])).collect()
         }
         Ret::Whole(Summary::Done) => kv_card::answer(None, &kv::Ret::Ok),
-        Ret::Whole(Summary::Refused) => vec![Item::no(words("refused", "被拒绝"))],
+        Ret::Whole(Summary::Refused) => vec![Item::refusal(words("refused", "被拒绝"))],
     }
 }

@@ -92,9 +92,9 @@ pub(super) fn request(op: &Op) -> Row {
 pub(super) fn answer(_op: &Op, ret: &Ret) -> Vec<Item> {
     match ret {
         Ret::Done { place: at } => vec![Item::yes(words("done", "完成")), place(*at)],
-        Ret::Forbidden { place: at } => vec![Item::no(words("forbidden", "被禁止")), place(*at)],
-        Ret::NoDevice { place: at } => vec![Item::no(words("no device", "无此设备")), place(*at)],
-        Ret::Refused => vec![Item::no(words("refused", "被拒绝"))],
-        Ret::NotHere => vec![Item::no(words("not here", "不在此处"))],
+        Ret::Forbidden { place: at } => vec![Item::refusal(words("forbidden", "被禁止")), place(*at)],
+        Ret::NoDevice { place: at } => vec![Item::refusal(words("no device", "无此设备")), place(*at)],
+        Ret::Refused => vec![Item::refusal(words("refused", "被拒绝"))],
+        Ret::NotHere => vec![Item::refusal(words("not here", "不在此处"))],
     }
 }

@@ -103,13 +103,13 @@ fn answered(answer: &Answer) -> Vec<Item> {
         Answer::Value(None) => kv_card::answer(None, &kv::Ret::Absent),
         Answer::Time(at) => vec![Item::word(told!("time {at}", "时间戳 {at}"))],
         Answer::Done => kv_card::answer(None, &kv::Ret::Ok),
-        Answer::Conflict => vec![Item::no(words("conflict", "冲突"))],
-        Answer::Locked { txn: holder, .. } => vec![Item::no(words("locked", "已加锁")), txn(holder)],
+        Answer::Conflict => vec![Item::refusal(words("conflict", "冲突"))],
+        Answer::Locked { txn: holder, .. } => vec![Item::refusal(words("locked", "已加锁")), txn(holder)],
         Answer::Status(Status::Pending) => vec![Item::word(words("pending", "未决"))],
         Answer::Status(Status::Committed(_)) => vec![Item::yes(words("committed", "已提交"))],
-        Answer::Status(Status::RolledBack) => vec![Item::no(words("rolled back", "已回滚"))],
+        Answer::Status(Status::RolledBack) => vec![Item::refusal(words("rolled back", "已回滚"))],
         Answer::NotLeader(hint) => kv_card::answer(None, &kv::Ret::NotLeader { hint: *hint }),
-        Answer::Stale(_) => vec![Item::no(words("old route", "路由过期"))],
+        Answer::Stale(_) => vec![Item::refusal(words("old route", "路由过期"))],
     }
 }
 
@@ -186,7 +186,7 @@ pub(super) fn answer(op: &Op, ret: &Ret) -> Vec<Item> {
         Ret::Key(ret) => kv_card::answer(if let Op::Key(op) = op { Some(&**op.key()) } else { None }, ret),
         Ret::Deal(Outcome::Pairs(found)) => pairs(found),
         Ret::Deal(Outcome::Done { .. }) => vec![Item::yes(words("committed", "已提交"))],
-        Ret::Deal(Outcome::Insufficient { .. }) => vec![Item::no(words("too little", "余额不足"))],
+        Ret::Deal(Outcome::Insufficient { .. }) => vec![Item::refusal(words("too little", "余额不足"))],
         Ret::Deal(Outcome::Total { sum, .. }) => vec![Item::word(told!("total {sum}", "合计 {sum}"))],
     }
 }

@@ -115,7 +115,7 @@ impl Attack {
         if let Some(world) = self.world().filter(|_| self.allowance.tolerance().down.is_some()) {
             down.extend((0..self.shown.len() as u16).map(NodeId).filter(|it| world.condition(*it) != Condition::Up));
             let later = self.session.scenario().timeline.iter().filter(|it| it.when >= world.moment());
-            let stops = |kind| matches!(kind, FaultKind::Crash | FaultKind::Wipe | FaultKind::Pause);
+            let stops = FaultKind::stops_node;
             reserved = later.filter(|it| FaultKind::of(&it.what).is_some_and(stops)).count();
         }
         (down, reserved)

@@ -160,7 +160,8 @@ fn given(it: &Instance, queue: &Queue) -> Option<Bilingual> {
     let request = |(node, _): &(usize, _)| {
         Some(told!("{} asks with timestamp {}", "{} 以时间戳 {} 请求进入", name(*node), queue.stamps[*node]?))
     };
-    let requests = Bilingual::joined(&it.askers.iter().map(request).collect::<Option<Vec<_>>>()?, words(", then ", "，然后 "));
+    let requests =
+        Bilingual::joined(&it.askers.iter().map(request).collect::<Option<Vec<_>>>()?, words(", then ", "，然后 "));
     Some(told!(
         [inside, requests],
         "{} nodes use Ricart-Agrawala. {inside} in the critical section. {requests}. All requests arrive before anybody leaves. \

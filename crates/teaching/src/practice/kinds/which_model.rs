@@ -159,7 +159,8 @@ fn refuted(bars: &[Bar], level: Level, why: &Refutation) -> Option<Bilingual> {
     }
     // A cycle through two writes would hide the reads that order them.
     if why.cycle.is_empty() || why.cycle.iter().any(|edge| edge.because == Because::WrittenAfter) {
-        let all = Bilingual::joined(&Vec::from_iter(why.minimal.iter().map(|place| bars[*place].name())), words(", ", "、"));
+        let all =
+            Bilingual::joined(&Vec::from_iter(why.minimal.iter().map(|place| bars[*place].name())), words(", ", "、"));
         let kept = match level {
             Level::Linearizable => told!("real time", "真实时间的先后"),
             Level::Sequential => told!("each client's order", "各客户端自己的顺序"),

@@ -5,9 +5,7 @@ use crate::app::browser::worker_client::{WorkerClient, WorkerMessage};
 use crate::app::state::playing::run::CurrentRun;
 use crate::locale::Language;
 use crate::worker::{ExplainNews, ExplainTask, News, Task, explain_link};
-use netsplit_analysis::why::{
-    Conflict, DEADLOCK, Failure, Story, contradiction_of, wrong_facts,
-};
+use netsplit_analysis::why::{Conflict, DEADLOCK, Failure, Story, contradiction_of, wrong_facts};
 use netsplit_draw::Lit;
 use netsplit_exchange::Sequence;
 use netsplit_run::{Capabilities, Cursor, Session, View};

@@ -6,9 +6,7 @@ mod field;
 use crate::app::browser::worker_client::WorkerClient;
 use crate::app::state::playing::run::CurrentRun;
 use crate::worker::ExplainTask;
-use netsplit_analysis::why::{
-    Answer, Chain, Failure, Needs, Passage, StateField, Story, Unanswered, WriteSearch,
-};
+use netsplit_analysis::why::{Answer, Chain, Failure, Needs, Passage, StateField, Story, Unanswered, WriteSearch};
 use netsplit_draw::Lit;
 use netsplit_run::Cursor;
 use netsplit_sim::{EventId, NodeId};

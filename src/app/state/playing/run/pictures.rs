@@ -1,7 +1,7 @@
 //! The large pictures that a run has, and which of them is shown.
 
 use super::CurrentRun;
-use netsplit_analysis::picture::{BeforeCrashes, Logs, PictureHistory, has_logs, named_kind, own, own_kind};
+use netsplit_analysis::picture::{self, BeforeCrashes, Logs, PictureHistory, has_logs, named_kind, own_kind};
 use netsplit_protocols::picture::PictureKind;
 use netsplit_run::{Capabilities, Session};
 use std::cell::Cell;
@@ -30,7 +30,8 @@ impl Pictures {
                 Logs::of(session, session.names(), &mut BeforeCrashes::default()).is_some_and(|it| it.caption.is_some())
             }
             Some(_) => {
-                is_built_in || own(session, &mut PictureHistory::default()).is_some_and(|it| !it.caption.en.is_empty())
+                is_built_in
+                    || picture::own(session, &mut PictureHistory::default()).is_some_and(|it| !it.caption.en.is_empty())
             }
             None => named == Some(PictureKind::Phases),
         };

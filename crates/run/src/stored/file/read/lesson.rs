@@ -76,7 +76,21 @@ fn prediction(right: Effect) -> Step<Written> {
 }
 
 pub(super) fn only_text(text: Bilingual) -> Step<Written> {
-    Step { text, caption: None, show: Show::default(), look: Vec::new(), wrong: Vec::new(), diagram: false, table: false, pick: None, deeds: Vec::new(), answers: Vec::new(), until: None, lasts: None, rerun: None }
+    Step {
+        text,
+        caption: None,
+        show: Show::default(),
+        look: Vec::new(),
+        wrong: Vec::new(),
+        diagram: false,
+        table: false,
+        pick: None,
+        deeds: Vec::new(),
+        answers: Vec::new(),
+        until: None,
+        lasts: None,
+        rerun: None,
+    }
 }
 
 pub(super) fn bilingual(en: String, zh: Option<String>) -> Bilingual {

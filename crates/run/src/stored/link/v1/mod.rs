@@ -193,7 +193,7 @@ enum WireExpectation {
 }
 
 /// The consistency models, by number: links have them, so this list only grows.
-const LEVELS: [Level; 8] = [
+const LEVELS: [Level; Level::ALL.len()] = [
     Level::Linearizable,
     Level::Sequential,
     Level::Causal,
@@ -202,6 +202,7 @@ const LEVELS: [Level; 8] = [
     Level::MonotonicWrites,
     Level::WritesFollowReads,
     Level::Convergent,
+    Level::CausalConvergence,
 ];
 
 #[derive(Serialize, Deserialize)]
