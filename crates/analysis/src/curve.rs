@@ -58,7 +58,7 @@ impl Curve {
     }
 
     /// Its shape in so many columns, each as high as the most in its stretch of time; as high as can be is the most.
-    pub fn shape(&self, columns: u64) -> String {
+    pub(crate) fn shape(&self, columns: u64) -> String {
         let most = self.range().1.max(1);
         let column = |column: u64| {
             let begin = Time(Span(self.until.0).scale(column, columns).0);

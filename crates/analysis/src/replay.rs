@@ -76,7 +76,7 @@ impl Replay {
 }
 
 /// Updates the nodes that are crashed or paused. Each has the intervention that brings it back.
-pub fn track_down(down: &mut BTreeMap<NodeId, InterventionKind>, fault: &FaultRow) {
+pub(crate) fn track_down(down: &mut BTreeMap<NodeId, InterventionKind>, fault: &FaultRow) {
     for node in &fault.aim.nodes {
         match fault.kind {
             kind if kind.is_crash() => _ = down.insert(*node, InterventionKind::Restart),
@@ -125,7 +125,7 @@ pub fn first_flaw(session: &mut dyn Session, budget: u32, judge: Judge) -> (Opti
 }
 
 /// A find goes on for this long after its failure.
-pub const AFTER_FAILURE: Span = Span::millis(100);
+pub(crate) const AFTER_FAILURE: Span = Span::millis(100);
 
 /// Ends a scenario soon after a moment, without what it plans for later.
 pub fn cut_short(scenario: &mut Scenario, end: Time) {

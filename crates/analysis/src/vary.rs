@@ -91,7 +91,7 @@ impl Localise for Invariable {
 }
 
 /// More runs than this nobody waits for.
-pub const MOST_RUNS: u64 = 100_000;
+pub(crate) const MOST_RUNS: u64 = 100_000;
 
 impl Measured {
     /// Its name.
@@ -183,7 +183,7 @@ impl Variation {
         }
     }
     /// What a run at its end comes to; nothing if it could not be played so far, for half a run compares with no whole one.
-    pub fn look(&self, session: &dyn Session) -> Vec<Option<u64>> {
+    pub(crate) fn look(&self, session: &dyn Session) -> Vec<Option<u64>> {
         if unfinished(session, session.scenario().until).is_some() {
             return vec![None; self.figures.len()];
         }

@@ -16,7 +16,7 @@ use std::path::Path;
 
 /// Why a log cannot be imported.
 #[derive(Debug, thiserror::Error)]
-pub enum BadLog {
+pub(crate) enum BadLog {
     /// The file cannot be read.
     #[error("{0}: {why}", why = describe(.1))]
     Unreadable(String, std::io::Error),

@@ -66,7 +66,7 @@ use std::io::Write;
 use std::process::ExitCode;
 
 /// What came of a command.
-pub enum ExitStatus {
+pub(crate) enum ExitStatus {
     /// All holds.
     Well,
     /// Something was violated or is not known, or what was looked for is not there.
@@ -81,7 +81,7 @@ impl ExitStatus {
 
 /// Why a command could not do its work.
 #[derive(Debug, thiserror::Error)]
-pub enum CommandError {
+pub(crate) enum CommandError {
     /// What was given cannot be run.
     #[error("{0}")]
     Input(#[from] InputError),

@@ -33,7 +33,7 @@ static HAS_INTERPRETED: AtomicBool = AtomicBool::new(false);
 
 /// Why a run has no program.
 #[derive(Debug, thiserror::Error)]
-pub enum ProgramError {
+pub(crate) enum ProgramError {
     /// The file cannot be read.
     #[error("{0}: {why}", why = describe(.1))]
     Unreadable(String, std::io::Error),

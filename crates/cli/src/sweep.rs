@@ -159,7 +159,9 @@ impl InOrder {
         self.early.insert(seed, failure);
         while let Some(played) = self.early.remove(&self.next) {
             self.next += 1;
-            let _nobody_hears = played.map(|failure| self.due.send(failure));
+            if let Some(failure) = played {
+                let _nobody_hears = self.due.send(failure);
+            }
         }
     }
 }

@@ -263,11 +263,6 @@ impl Needs {
 }
 
 impl Query {
-    /// Whether it is true of single events, and not of how things stand.
-    pub fn speaks_of_events(&self) -> bool {
-        self.alternatives.iter().any(|alternative| alternative.needs.event)
-    }
-
     /// The condition as it was understood, with all its parentheses; `names` are those of the nodes.
     pub fn told(&self, names: &[String]) -> String {
         let alternatives = self.alternatives.iter();

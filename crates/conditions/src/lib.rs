@@ -29,7 +29,7 @@ pub use fault_names::{SECOND_NAMES, timeline_key};
 pub use invariant::{Invariant, Mention, Witness};
 pub use judge::Sight;
 pub use mistake::{Expected, Mistake, Named, Slip};
-pub use names::{KnownFields, Names};
+pub use names::Names;
 pub use read::paths::condition;
 pub use token::LONGEST;
 pub use watch::Watch;

@@ -95,7 +95,7 @@ impl KnownFields {
         self.fields.get(name)
     }
     /// The items of a list, as far as they were seen.
-    pub fn item(&self) -> Option<&KnownFields> {
+    pub(crate) fn item(&self) -> Option<&KnownFields> {
         self.items.as_deref()
     }
     /// The names of its fields.
@@ -103,7 +103,7 @@ impl KnownFields {
         self.fields.keys().map(String::as_str)
     }
     /// Whether it has had the same fields whenever it was seen.
-    pub fn is_fixed(&self) -> bool {
+    pub(crate) fn is_fixed(&self) -> bool {
         self.seen && !self.varies
     }
 }

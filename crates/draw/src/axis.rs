@@ -19,14 +19,14 @@ pub const TICK: Span = Span(1_000_000);
 
 impl Axis {
     /// Where an event is on the axis.
-    pub fn place(self, row: &EventRow) -> Time {
+    pub(crate) fn place(self, row: &EventRow) -> Time {
         match self {
             Axis::Physical => row.at,
             Axis::Logical => Time(u64::from(row.lamport) * TICK.0),
         }
     }
     /// As near as one can look, in units of the axis per pixel.
-    pub fn nearest(self) -> f64 {
+    pub(crate) fn nearest(self) -> f64 {
         match self {
             Axis::Physical => 1.0,
             Axis::Logical => TICK.0 as f64 / 240.0,
@@ -41,18 +41,18 @@ impl Axis {
         Span(scale.step(apart).0.max(least))
     }
     /// Marks at least so many pixels apart, at round places.
-    pub fn marks(self, scale: &Scale, apart: f64) -> impl Iterator<Item = (Time, f64)> + use<> {
+    pub(crate) fn marks(self, scale: &Scale, apart: f64) -> impl Iterator<Item = (Time, f64)> + use<> {
         scale.every(self.step(scale, apart))
     }
     /// The label of a mark, where marks are `step` apart.
-    pub fn mark_text(self, place: Time, step: Span) -> String {
+    pub(crate) fn mark_text(self, place: Time, step: Span) -> String {
         match self {
             Axis::Physical => mark_text(place, step),
             Axis::Logical => ticks(place),
         }
     }
     /// A place that moves, in words.
-    pub fn reading(self, place: Time) -> String {
+    pub(crate) fn reading(self, place: Time) -> String {
         match self {
             Axis::Physical => clock_text(place),
             Axis::Logical => format!("L {}", ticks(place)),

@@ -62,7 +62,7 @@ impl Point {
         other.minus(self).length()
     }
     /// How far it is from the origin.
-    pub fn length(self) -> f64 {
+    pub(crate) fn length(self) -> f64 {
         self.x.hypot(self.y)
     }
     /// The same direction with length one; zero stays zero.
@@ -75,11 +75,11 @@ impl Point {
         point(-self.y, self.x)
     }
     /// Positive if `other` is clockwise from this direction on the screen.
-    pub fn cross(self, other: Point) -> f64 {
+    pub(crate) fn cross(self, other: Point) -> f64 {
         self.x * other.y - self.y * other.x
     }
     /// The share of one direction in another.
-    pub fn dot(self, other: Point) -> f64 {
+    pub(crate) fn dot(self, other: Point) -> f64 {
         self.x * other.x + self.y * other.y
     }
     /// The distance to the stretch between two points.
@@ -105,7 +105,7 @@ impl Rect {
         Rect { middle: corner.plus(size.times(0.5)), size }
     }
     /// The rectangle from its top left to its bottom right corner.
-    pub fn between(start: Point, end: Point) -> Rect {
+    pub(crate) fn between(start: Point, end: Point) -> Rect {
         Rect::from_corner(start, end.minus(start))
     }
     /// The least rectangle round both.
@@ -125,25 +125,25 @@ impl Rect {
         Rect { size: self.size.plus(point(2.0 * by, 2.0 * by)), ..self }
     }
     /// The same without a strip at its top.
-    pub fn below(self, strip: f64) -> Rect {
+    pub(crate) fn below(self, strip: f64) -> Rect {
         Rect::from_corner(self.corner().plus(point(0.0, strip)), self.size.minus(point(0.0, strip)))
     }
     /// The free room between two rectangles, across and down. They overlap if both are negative.
-    pub fn gap(self, other: Rect) -> Point {
+    pub(crate) fn gap(self, other: Rect) -> Point {
         let (apart, reach) = (self.middle.minus(other.middle), self.size.plus(other.size).times(0.5));
         point(apart.x.abs() - reach.x, apart.y.abs() - reach.y)
     }
     /// Whether they share more than an edge.
-    pub fn overlaps(self, other: Rect) -> bool {
+    pub(crate) fn overlaps(self, other: Rect) -> bool {
         let gap = self.gap(other);
         gap.x < -0.01 && gap.y < -0.01
     }
     /// Whether a point is inside it, and not on its edge.
-    pub fn contains(self, at: Point) -> bool {
+    pub(crate) fn contains(self, at: Point) -> bool {
         self.overlaps(Rect { middle: at, size: Point::default() })
     }
     /// Where the line from its middle toward a point leaves it; that point if it lies inside.
-    pub fn edge_toward(self, to: Point) -> Point {
+    pub(crate) fn edge_toward(self, to: Point) -> Point {
         let way = to.minus(self.middle);
         let share = (self.size.x / 2.0 / way.x.abs()).min(self.size.y / 2.0 / way.y.abs());
         self.middle.toward(to, share.min(1.0))
@@ -151,7 +151,7 @@ impl Rect {
 }
 
 /// The corners of the convex hull, clockwise on the screen; of fewer than three points, the points.
-pub fn hull(points: &[Point]) -> Vec<Point> {
+pub(crate) fn hull(points: &[Point]) -> Vec<Point> {
     let mut sorted = points.to_vec();
     sorted.shared_sort_by(|a, b| a.x.total_cmp(&b.x).then(a.y.total_cmp(&b.y)));
     sorted.dedup();
@@ -215,12 +215,12 @@ pub fn outline(points: &[Point]) -> Vec<Corner> {
 }
 
 /// How far a movement is along after a share `t` of its time: it starts briskly and comes to rest gently.
-pub fn ease(t: f64) -> f64 {
+pub(crate) fn ease(t: f64) -> f64 {
     1.0 - (1.0 - t.clamp(0.0, 1.0)).powi(3)
 }
 
 /// How long a movement takes, in milliseconds.
-pub const EASE_MS: f64 = 150.0;
+pub(crate) const EASE_MS: f64 = 150.0;
 
 #[cfg(test)]
 mod tests {

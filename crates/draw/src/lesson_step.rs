@@ -39,12 +39,12 @@ impl LessonStep {
     }
 
     /// Whether the text names a type of message.
-    pub fn names_type(&self, name: &str) -> bool {
+    pub(crate) fn names_type(&self, name: &str) -> bool {
         self.code.iter().any(|word| word.eq_ignore_ascii_case(name))
     }
 
     /// Whether the text names one of the values among `items`.
-    pub fn names_value(&self, items: &[Item]) -> bool {
+    pub(crate) fn names_value(&self, items: &[Item]) -> bool {
         let is_named = |value: &Value| {
             self.values.iter().any(|it| it.text == value.text && (it.key.is_none() || it.key == value.key))
         };

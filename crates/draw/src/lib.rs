@@ -9,7 +9,7 @@
 
 pub(crate) mod anchors;
 mod area;
-pub mod axis;
+mod axis;
 pub mod cluster;
 #[cfg(test)]
 mod fixture;
@@ -211,7 +211,7 @@ impl Now {
         self.nodes.get(id.index())
     }
     /// The messages on their way, by number.
-    pub fn mail(&self) -> &[MailNow] {
+    pub(crate) fn mail(&self) -> &[MailNow] {
         &self.mail
     }
 }

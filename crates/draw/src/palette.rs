@@ -1,7 +1,6 @@
 //! The page's design tokens (`www/styles/tokens.css`) as the canvases use them.
 
 use super::Standing;
-use netsplit_sim::Shape;
 
 /// A colour.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -25,7 +24,7 @@ impl Ink {
         &self.css
     }
     /// A share `t` of `other`, the rest of this colour.
-    pub fn mix(&self, other: &Ink, t: f64) -> Ink {
+    pub(crate) fn mix(&self, other: &Ink, t: f64) -> Ink {
         let channel = |at: usize| {
             let (a, b) = (f64::from(self.rgb[at]), f64::from(other.rgb[at]));
             (a + (b - a) * t.clamp(0.0, 1.0)).round() as u8
@@ -33,7 +32,7 @@ impl Ink {
         Ink::new([channel(0), channel(1), channel(2)])
     }
     /// How bright it is, from 0 to 1, as WCAG 2 defines it.
-    pub fn luminance(&self) -> f64 {
+    pub(crate) fn luminance(&self) -> f64 {
         let linear = |value: u8| {
             let c = f64::from(value) / 255.0;
             if c <= 0.03928 { c / 12.92 } else { ((c + 0.055) / 1.055).powf(2.4) }
@@ -41,7 +40,7 @@ impl Ink {
         0.2126 * linear(self.rgb[0]) + 0.7152 * linear(self.rgb[1]) + 0.0722 * linear(self.rgb[2])
     }
     /// Its contrast with another colour, from 1 to 21.
-    pub fn contrast(&self, other: &Ink) -> f64 {
+    pub(crate) fn contrast(&self, other: &Ink) -> f64 {
         let (a, b) = (self.luminance(), other.luminance());
         (a.max(b) + 0.05) / (a.min(b) + 0.05)
     }
@@ -189,7 +188,7 @@ impl Palette {
         Palette::of_themes(TOKENS)
     }
     /// The colour of how a node stands.
-    pub fn standing(&self, standing: Standing) -> &Ink {
+    pub(crate) fn standing(&self, standing: Standing) -> &Ink {
         match standing {
             Standing::Plain => &self.plain,
             Standing::Striving => &self.striving,
@@ -221,18 +220,6 @@ impl Palette {
     /// The green of a yes.
     pub(crate) fn ok(&self) -> &Ink {
         &self.tones[3]
-    }
-    /// The colour of a message.
-    pub fn shape(&self, shape: Shape) -> &Ink {
-        match shape {
-            Shape::Request => &self.request,
-            Shape::Reply => &self.reply,
-            Shape::Client => &self.client,
-        }
-    }
-    /// The colour of a number.
-    pub fn tone(&self, number: u64) -> &Ink {
-        &self.tones[(number % 8) as usize]
     }
 }
 

@@ -9,7 +9,7 @@ use super::{Palette, Surface};
 use netsplit_sim::Time;
 
 /// The height of the axis with its times, in pixels.
-pub const AXIS: f64 = 26.0;
+pub(crate) const AXIS: f64 = 26.0;
 /// How far apart the marks of the axis are at least, in pixels.
 pub(super) const MARKS: f64 = 96.0;
 
@@ -39,26 +39,26 @@ impl Ruler<'_> {
         self.scale.left
     }
     /// Whether a place is right of the names and within the picture.
-    pub fn in_view(&self, x: f64) -> bool {
+    pub(crate) fn in_view(&self, x: f64) -> bool {
         x >= self.left() && x <= self.right
     }
 
     /// Where a place is on the screen.
-    pub fn screen(&self, at: Point) -> Point {
+    pub(crate) fn screen(&self, at: Point) -> Point {
         if self.turned { point(at.y, at.x) } else { at }
     }
     /// The corners of the field with the lanes, on the screen.
-    pub fn field(&self) -> (Point, Point) {
+    pub(crate) fn field(&self) -> (Point, Point) {
         (self.screen(point(self.left(), self.top)), self.screen(point(self.right, self.bottom)))
     }
 
     /// Paints what is below the axis and right of the names: nothing of it goes beyond.
-    pub fn clip(&self, paint: impl FnOnce()) {
+    pub(crate) fn clip(&self, paint: impl FnOnce()) {
         self.surface.clipped(Rect::between(point(self.left(), self.top), point(self.right, self.bottom)), paint);
     }
 
     /// A line at each mark of the axis.
-    pub fn grid(&self) {
+    pub(crate) fn grid(&self) {
         self.grid_with(&self.axis.marks(self.scale, MARKS).collect::<Vec<_>>());
     }
     /// The same for these marks, each with where it is.
@@ -72,7 +72,7 @@ impl Ruler<'_> {
     }
 
     /// The axis with its times, above the lanes; none of them is where the cursor's is.
-    pub fn axis(&self, cursor: Time) {
+    pub(crate) fn axis(&self, cursor: Time) {
         self.axis_with(&self.axis.marks(self.scale, MARKS).collect::<Vec<_>>(), cursor, self.scale.x(cursor));
     }
     /// The same with these marks, and with the cursor at `cursor_x`.
@@ -108,7 +108,7 @@ impl Ruler<'_> {
     }
 
     /// The line between names and lanes.
-    pub fn edge(&self) {
+    pub(crate) fn edge(&self) {
         let line = self.surface.crisp(self.left());
         self.surface.begin_path();
         self.surface.add_line(line, 0.0, line, self.bottom);
@@ -116,7 +116,7 @@ impl Ruler<'_> {
     }
 
     /// What is recorded but lies after the cursor is seen through a veil.
-    pub fn veil(&self, cursor: Time, recorded_until: Time) {
+    pub(crate) fn veil(&self, cursor: Time, recorded_until: Time) {
         let x = self.scale.x(cursor).max(self.left());
         if x < self.right && recorded_until > cursor {
             self.surface.begin_path();
@@ -125,14 +125,14 @@ impl Ruler<'_> {
         }
     }
     /// Veils what is in the path.
-    pub fn draw_veil(&self) {
+    pub(crate) fn draw_veil(&self) {
         self.surface.opacity(0.68);
         self.surface.fill(&self.palette.surface);
         self.surface.opacity(1.0);
     }
 
     /// The moment that is shown.
-    pub fn cursor(&self, cursor: Time) {
+    pub(crate) fn cursor(&self, cursor: Time) {
         self.cursor_at(cursor, self.scale.x(cursor));
     }
     /// The same at `x`.
@@ -146,7 +146,7 @@ impl Ruler<'_> {
         }
     }
     /// The moment that is shown, on the axis.
-    pub fn told_cursor(&self, cursor: Time) {
+    pub(crate) fn told_cursor(&self, cursor: Time) {
         let x = self.scale.x(cursor);
         if self.in_view(x) {
             self.pill(x, &self.axis.reading(cursor), &self.palette.accent, &self.palette.on_accent);
@@ -154,7 +154,7 @@ impl Ruler<'_> {
     }
 
     /// The moment under the pointer.
-    pub fn moment(&self, time: Time) {
+    pub(crate) fn moment(&self, time: Time) {
         self.moment_at(time, self.scale.x(time));
     }
     /// The same at `x`.
@@ -168,7 +168,7 @@ impl Ruler<'_> {
         }
     }
     /// The moment under the pointer, on the axis.
-    pub fn told_moment(&self, time: Time) {
+    pub(crate) fn told_moment(&self, time: Time) {
         let x = self.scale.x(time);
         if self.in_view(x) {
             self.pill(x, &self.axis.reading(time), &self.palette.hovered, &self.palette.text);
@@ -214,7 +214,7 @@ impl Ruler<'_> {
     }
 
     /// The ground of a few words, upright.
-    pub fn floating(&self, at: Point, width: f64) {
+    pub(crate) fn floating(&self, at: Point, width: f64) {
         let (left, top) = (self.surface.crisp(at.x), self.surface.crisp(at.y));
         self.surface.rounded(left, top, width, 24.0, 6.0);
         self.surface.fill(&self.palette.raised);

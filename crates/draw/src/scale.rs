@@ -17,7 +17,7 @@ pub struct Scale {
 
 impl Scale {
     /// All of a stretch of time over a width.
-    pub fn over(from: f64, span: f64, left: f64, width: f64) -> Scale {
+    pub(crate) fn over(from: f64, span: f64, left: f64, width: f64) -> Scale {
         Scale { from, per_pixel: span.max(1.0) / width.max(1.0), left, width }
     }
     /// Where a time is.
@@ -29,19 +29,19 @@ impl Scale {
         Time((self.from + (x - self.left) * self.per_pixel).max(0.0) as u64)
     }
     /// How much time is visible, in nanoseconds.
-    pub fn span(&self) -> f64 {
+    pub(crate) fn span(&self) -> f64 {
         self.per_pixel * self.width
     }
     /// The first and the last visible time.
-    pub fn visible(&self) -> (Time, Time) {
+    pub(crate) fn visible(&self) -> (Time, Time) {
         (self.time(self.left), self.time(self.left + self.width))
     }
     /// Marks at least so many pixels apart, at round times: each with its place.
-    pub fn marks(&self, apart: f64) -> impl Iterator<Item = (Time, f64)> + use<> {
+    pub(crate) fn marks(&self, apart: f64) -> impl Iterator<Item = (Time, f64)> + use<> {
         self.every(self.step(apart))
     }
     /// The visible multiples of a step, each with its place.
-    pub fn every(&self, step: Span) -> impl Iterator<Item = (Time, f64)> + use<> {
+    pub(crate) fn every(&self, step: Span) -> impl Iterator<Item = (Time, f64)> + use<> {
         let step = step.0.max(1);
         let (first, last) = self.visible();
         let scale = *self;
@@ -67,7 +67,7 @@ pub(crate) fn round_step(least: f64) -> u64 {
 }
 
 /// A time for people, rounded to at most `decimals` and with its unit set apart: `212.4 ms`.
-pub fn time_text(nanos: u64, decimals: usize) -> String {
+pub(crate) fn time_text(nanos: u64, decimals: usize) -> String {
     let (unit, size) = match nanos {
         0 => return "0 s".to_owned(),
         1..1_000 => ("ns", 1),
@@ -86,7 +86,7 @@ pub(crate) fn span_text(span: Span) -> String {
 }
 
 /// A time that moves, in a width that stays: `212.4 ms`, `3.600 s`.
-pub fn clock_text(time: Time) -> String {
+pub(crate) fn clock_text(time: Time) -> String {
     match time.0 {
         0..1_000_000 => time_text(time.0, 1),
         1_000_000..1_000_000_000 => format!("{:.1} ms", time.0 as f64 / 1e6),
@@ -95,7 +95,7 @@ pub fn clock_text(time: Time) -> String {
 }
 
 /// The label of an axis mark, as exact as marks that are `step` apart need, in the unit that suits them all.
-pub fn mark_text(time: Time, step: Span) -> String {
+pub(crate) fn mark_text(time: Time, step: Span) -> String {
     // One unit along the axis: seconds once marks are 100 ms apart or more, and so on.
     let (unit, size) = match step.0.max(1) {
         100_000_000.. => ("s", 1_000_000_000u64),

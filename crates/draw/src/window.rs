@@ -40,22 +40,22 @@ impl Default for Window {
 
 impl Window {
     /// How much time is seen at first, in seconds of watching.
-    pub const AT_FIRST: f64 = 5.0;
+    pub(crate) const AT_FIRST: f64 = 5.0;
 
     /// The beginning of a run of which `pace` nanoseconds pass in a second of watching.
-    pub fn opening(pace: f64, left: f64, width: f64) -> Window {
+    pub(crate) fn opening(pace: f64, left: f64, width: f64) -> Window {
         let span = (pace * Window::AT_FIRST).max(1_000.0);
         let scale = Scale::over(-0.01 * span, span, left, width);
         Window { scale, ..Window::default() }
     }
 
     /// Takes another place on the page; the left edge stays in time, and so does the measure.
-    pub fn resize(&mut self, left: f64, width: f64) {
+    pub(crate) fn resize(&mut self, left: f64, width: f64) {
         (self.scale.left, self.scale.width) = (left, width.max(1.0));
     }
 
     /// Drags the picture by so many pixels.
-    pub fn pan(&mut self, dx: f64) {
+    pub(crate) fn pan(&mut self, dx: f64) {
         if dx != 0.0 {
             self.follows = false;
             self.glide = None;
@@ -65,7 +65,7 @@ impl Window {
     }
 
     /// Shows `factor` times as much detail, with the time at `x` staying there.
-    pub fn zoom(&mut self, factor: f64, x: f64, longest: f64) {
+    pub(crate) fn zoom(&mut self, factor: f64, x: f64, longest: f64) {
         if !(factor.is_finite() && factor > 0.0) {
             return;
         }
@@ -84,23 +84,23 @@ impl Window {
         self.fit(from - room, to.max(from + 1_000.0) + room);
     }
     /// Shows a stretch of time and nothing beside it.
-    pub fn fit(&mut self, from: f64, to: f64) {
+    pub(crate) fn fit(&mut self, from: f64, to: f64) {
         self.scale.from = from;
         self.scale.per_pixel = (to - from) / self.scale.width;
         self.glide = None;
     }
 
     /// Keeps up with the cursor from now on.
-    pub fn follow(&mut self) {
+    pub(crate) fn follow(&mut self) {
         (self.follows, self.aside) = (true, false);
     }
     /// Leaves what is in view there while the run stands still, or plays where it can be seen.
-    pub fn look_aside(&mut self) {
+    pub(crate) fn look_aside(&mut self) {
         self.aside = true;
     }
 
     /// Brings a time into view, if it is not well in view already.
-    pub fn reveal(&mut self, time: Time) {
+    pub(crate) fn reveal(&mut self, time: Time) {
         let share = self.share(time);
         if !(0.05..=0.95).contains(&share) {
             self.go(time.0 as f64 - 0.5 * self.scale.span());
@@ -108,7 +108,7 @@ impl Window {
     }
 
     /// Keeps up with the cursor. True while it glides.
-    pub fn frame(&mut self, cursor: Time, playing: bool, wall_ms: f64, calm: bool) -> bool {
+    pub(crate) fn frame(&mut self, cursor: Time, playing: bool, wall_ms: f64, calm: bool) -> bool {
         self.aside &= !playing || (0.0..=1.0).contains(&self.share(cursor));
         if self.follows && !self.aside && self.glide.is_none() {
             self.keep_up(cursor, playing);

@@ -105,7 +105,7 @@ pub fn say(lang: Language, term: Term) -> &'static str {
 }
 
 /// The name of an intervention.
-pub fn deed(lang: Language, kind: InterventionKind) -> &'static str {
+pub(crate) fn deed(lang: Language, kind: InterventionKind) -> &'static str {
     lang.of(faults::of_kind(kind).name)
 }
 

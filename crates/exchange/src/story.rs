@@ -4,7 +4,7 @@ use netsplit_analysis::transcript::{Told, Transcript};
 use netsplit_analysis::{Bodies, Conclusion};
 use netsplit_run::Session;
 use netsplit_sim::trace::{EventRow, Fate, MessageRow};
-use netsplit_sim::{EventId, MsgId, NodeId};
+use netsplit_sim::{EventId, NodeId};
 use netsplit_text::line;
 use std::io::{self, Write};
 use std::ops::Range;

@@ -85,7 +85,7 @@ pub enum Effect {
 
 impl Effect {
     /// Whether it is possible in every state.
-    pub fn is_always_possible(self) -> bool {
+    pub(crate) fn is_always_possible(self) -> bool {
         matches!(self, Effect::Overwrites | Effect::Adds)
     }
 }

@@ -52,7 +52,7 @@ impl Standard {
     }
 
     /// Whether it matters how long each operation took, and not only in which order each client had its answers.
-    pub fn needs_questions(self) -> bool {
+    pub(crate) fn needs_questions(self) -> bool {
         match self {
             Standard::Consistency(level) => level.order() == Some(Order::RealTime),
             Standard::Isolation(isolation) => isolation == Isolation::StrictSerializable,
@@ -138,11 +138,6 @@ impl Object {
         }
     }
 
-    /// Whether operations that did not happen matter: others may have seen what they wrote.
-    pub fn wants_failed(self) -> bool {
-        matches!(self, Object::ListAppend | Object::RwRegister)
-    }
-
     /// Whether its registers or keys can hold a value at first.
     pub fn takes_initial(self) -> bool {
         matches!(self, Object::Register | Object::Kv | Object::RwRegister)
@@ -173,7 +168,7 @@ impl Object {
     }
 
     /// The same where every register, or every key, holds a value at first, if one is given.
-    pub fn judge_from(
+    pub(crate) fn judge_from(
         self,
         initial: Option<&str>,
         standard: Standard,

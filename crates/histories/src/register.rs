@@ -17,7 +17,7 @@ pub enum Found<'a> {
 
 impl Found<'_> {
     /// Whether it can have found this value.
-    pub fn admits(self, value: Held) -> bool {
+    pub(crate) fn admits(self, value: Held) -> bool {
         match self {
             Found::Is(found) => value == found,
             Found::IsNot(missed) => value != missed,

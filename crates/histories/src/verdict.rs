@@ -129,7 +129,7 @@ pub enum Contradiction {
 impl Contradiction {
     /// The same of operations that have these places in a larger history.
     #[must_use]
-    pub fn in_places(self, places: &[usize]) -> Contradiction {
+    pub(crate) fn in_places(self, places: &[usize]) -> Contradiction {
         let at = |place: usize| places[place];
         match self {
             Contradiction::NeverWritten { read } => Contradiction::NeverWritten { read: at(read) },
@@ -150,7 +150,7 @@ impl Contradiction {
     }
 
     /// All operations that it names.
-    pub fn operations(&self) -> Vec<usize> {
+    pub(crate) fn operations(&self) -> Vec<usize> {
         match *self {
             Contradiction::NeverWritten { read } => vec![read],
             Contradiction::NotYetWritten { read, write } => vec![read, write],

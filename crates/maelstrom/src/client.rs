@@ -86,11 +86,6 @@ impl Client {
         }
     }
 
-    /// The node that it talks to.
-    pub fn node(&self) -> u32 {
-        self.node
-    }
-
     /// Whether it waits for an answer.
     pub fn is_busy(&self) -> bool {
         self.pending.is_some()

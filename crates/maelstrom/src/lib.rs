@@ -57,7 +57,7 @@ pub use choices::{workload_choices, workload_name};
 pub use client::{Client, Step};
 pub use flood::Repeats;
 pub use judge::{BUDGET, Missing, finding, is_too_hard, judge_excusing_outages, missing};
-pub use judge::{Finding, Report, judge, judge_within};
+pub use judge::{Finding, Report, judge};
 pub use message::Message;
 pub use op::as_received;
 pub use op::{Micro, Op};

@@ -182,7 +182,7 @@ impl Op {
     }
 
     /// Whether it sets a node up, and so is no part of the workload.
-    pub fn is_set_up(&self) -> bool {
+    pub(crate) fn is_set_up(&self) -> bool {
         matches!(self, Op::Init | Op::Topology)
     }
 }

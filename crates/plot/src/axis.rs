@@ -70,7 +70,7 @@ impl Axis {
     }
 
     /// Where something is: 0 at the one end, 1 at the other, and never beyond.
-    pub fn place(&self, at: f64) -> f64 {
+    pub(crate) fn place(&self, at: f64) -> f64 {
         let share = if self.logarithmic {
             (at / self.from).ln() / (self.to / self.from).ln()
         } else {

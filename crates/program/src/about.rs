@@ -3,7 +3,6 @@
 use crate::config::Config;
 use crate::own_invariant::{OwnInvariant, When};
 use crate::own_request::RequestForm;
-use crate::reasons::impossible;
 use crate::request::forms;
 use netsplit_common::shared::flood::BOUNDED;
 use netsplit_common::{About, Impossible, Invariant, OpForm, Part, Role, Words, lines, words};
@@ -124,7 +123,7 @@ pub(crate) fn of(test: &Test, checked: &[&Invariant], config: &Config) -> Result
     invariants.extend(checked.iter().map(|it| Invariant { ..**it }).chain([BOUNDED]));
     let taken = [&key.1[..], &[RUNNING.name, BOUNDED.name]].concat();
     invariants.extend(own_invariants(config, taken)?);
-    let ops = requests(test, &config.requests).map_err(|why| impossible("requests", why))?;
+    let ops = requests(test, &config.requests).map_err(|why| Impossible::told("requests", why))?;
     let about = Box::leak(Box::new(About { invariants: invariants.leak(), ops: ops.leak(), ..ABOUT }));
     known.insert(key, about);
     Ok(about)
@@ -137,7 +136,7 @@ fn own_invariants(config: &Config, mut taken: Vec<&str>) -> Result<Vec<Invariant
     for OwnInvariant { when, name, text, .. } in OwnInvariant::all(config, MOST_NODES)? {
         if taken.contains(&name) {
             let why = told!("the test has an invariant {name} already", "该测试已经有不变式 {name}");
-            return Err(impossible(when.setting(), why));
+            return Err(Impossible::told(when.setting(), why));
         }
         taken.push(name);
         let statement = match when {

@@ -4,7 +4,6 @@ use crate::checks::answering::MustAnswer;
 use crate::deployment::{Checks, Rules};
 use crate::execution::digest::Digest;
 use crate::launch::{Launch, disk_with};
-use crate::reasons::impossible;
 use netsplit_common::impossible::within;
 use netsplit_common::{Impossible, Words, words};
 use netsplit_maelstrom::{Consistency, Test, Topology, Workload, workload_name};
@@ -195,7 +194,7 @@ impl Config {
             );
             return Err(Impossible::new("rate", words).with("most", MOST_REQUESTS));
         }
-        test.check().map_err(|why| impossible("workload", why))?;
+        test.check().map_err(|why| Impossible::told("workload", why))?;
         if test.workload.is_none() && self.serves_within.is_some() {
             return Err(Impossible::new(
                 "serves-within",
@@ -210,7 +209,7 @@ impl Config {
             return Err(Impossible::new("eventually", words));
         }
         if let Some(setting) = &self.must_answer {
-            setting.check(&test, &self.requests).map_err(|why| impossible("must-answer", why))?;
+            setting.check(&test, &self.requests).map_err(|why| Impossible::told("must-answer", why))?;
         }
         Ok(test)
     }

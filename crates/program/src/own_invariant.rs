@@ -1,7 +1,6 @@
 //! Reads the conditions that users write themselves, each as `NAME=CONDITION`: invariants, `eventually` and `sometimes`.
 
 use crate::config::Config;
-use crate::reasons::impossible;
 use netsplit_common::Impossible;
 use netsplit_common::words::quoted;
 use netsplit_conditions::{Invariant, Slip};
@@ -51,7 +50,7 @@ impl OwnInvariant {
             (When::Sometimes, &config.sometimes),
         ] {
             for entry in entries {
-                all.push(OwnInvariant::read(when, entry, nodes).map_err(|why| impossible(when.setting(), why))?);
+                all.push(OwnInvariant::read(when, entry, nodes).map_err(|why| Impossible::told(when.setting(), why))?);
             }
         }
         Ok(all)

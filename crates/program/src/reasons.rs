@@ -2,16 +2,10 @@
 
 use crate::panic::Panic;
 use crate::shown::shows_state;
-use netsplit_common::{Impossible, words};
 use netsplit_sim::{Bilingual, told};
 use netsplit_wasi_types::{Reason, Refusal, Stop, Trap, shortened};
 
 const LONGEST_QUOTE: usize = 300;
-
-/// The refusal of a setting.
-pub(crate) fn impossible(setting: &'static str, Bilingual { en, zh }: Bilingual) -> Impossible {
-    Impossible::new(setting, words("{en}", "{zh}")).with("zh", zh).with("en", en)
-}
 
 /// Why a file cannot be run, and what to do instead.
 pub fn refused(refusal: &Refusal) -> Bilingual {

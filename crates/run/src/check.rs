@@ -30,7 +30,7 @@ pub const MOST_PLANNED: usize = 20_000;
 /// a file and a link.
 const HEAVIEST_PLAN: u64 = 200_000;
 /// The most operations that workloads can generate before the run. A closed loop makes most of its own while the run plays.
-pub const MOST_OPS: u64 = 100_000;
+pub(crate) const MOST_OPS: u64 = 100_000;
 /// A workload without `at` becomes one for each node that asks.
 const MOST_WORKLOADS: usize = MOST_NODES as usize;
 /// A skewed workload needs a table of its keys. All tables together are at most as large as so many of the largest.

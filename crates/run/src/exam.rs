@@ -15,7 +15,7 @@ use netsplit_text::SharedSort;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-pub use netsplit_script::{Domain, ExamRequest, Value, recovery, requests};
+pub use netsplit_script::{Domain, Value, recovery, requests};
 use netsplit_script::{computes_with, mentions};
 
 /// Stands between an exam as it was written and the requests that were added to it.
@@ -39,7 +39,7 @@ pub fn as_written(scenario: &Scenario) -> String {
 }
 
 /// The same exercise with an exam that declares its requests.
-pub fn with_requests(scenario: &Scenario) -> Scenario {
+pub(crate) fn with_requests(scenario: &Scenario) -> Scenario {
     let (Some(exam), Some(first)) = (design(scenario), catalogue::design(&scenario.protocol, scenario.script())) else {
         return scenario.clone();
     };

@@ -108,7 +108,7 @@ pub const POWER_CUT: &str = "power-cut";
 
 /// The row of a key of the timeline, or of another name for the same fault. Nothing for `slow` and `liar`, which stand for
 /// several rows.
-pub fn named(name: &str) -> Option<&'static Fault> {
+pub(crate) fn named(name: &str) -> Option<&'static Fault> {
     let key = if name == POWER_CUT { CRASH.key } else { timeline_key(name) };
     ALL.iter().copied().find(|fault| fault.key == key)
 }

@@ -4,8 +4,9 @@ pub(crate) mod annotations;
 mod code;
 mod given_start;
 
-pub use code::{Code, Files, LabReference, Program};
-pub use given_start::GivenStart;
+pub(crate) use code::LabReference;
+pub use code::{Code, Files, Program};
+pub(crate) use given_start::GivenStart;
 
 use crate::catalogue::{self, SCRIPT};
 use crate::sites::SitePlan;
@@ -118,7 +119,7 @@ impl Scenario {
         if let Code::Script { exam, .. } = &self.code { exam.as_deref() } else { None }
     }
     /// The program that the nodes run, if this is a program's test.
-    pub fn program(&self) -> Option<&Program> {
+    pub(crate) fn program(&self) -> Option<&Program> {
         if let Code::Program(program) = &self.code { Some(program) } else { None }
     }
     /// The same for another script. A scenario of another protocol cannot be opened with one.

@@ -12,7 +12,7 @@ pub const LONGEST_NOTE: usize = 240;
 /// The most characters in a title, a question or a caption.
 pub const LONGEST_TITLE: usize = 100;
 /// The most characters in an answer.
-pub const LONGEST_ANSWER: usize = 400;
+pub(crate) const LONGEST_ANSWER: usize = 400;
 
 /// A file of notes. Its conditions are [`Written`](crate::lesson::Written) in the file, and queries once they are read.
 #[derive(Clone, Debug)]

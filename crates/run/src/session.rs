@@ -9,10 +9,9 @@ use netsplit_conditions::Sight;
 use netsplit_histories::verdict::Level;
 use netsplit_protocols::About;
 pub use netsplit_protocols::any::MailNow;
-use netsplit_protocols::any::{AnyExcerpts, AnyObserver, AnyRecording};
+use netsplit_protocols::any::{AnyObserver, AnyRecording};
 use netsplit_sim::{
-    Bilingual, EventId, Intervention, Localise, MsgId, MsgName, Network, NodeId, Planned, Sample, Time, Trace,
-    Violation, told,
+    Bilingual, EventId, Intervention, Localise, MsgId, MsgName, Network, NodeId, Planned, Time, Trace, Violation, told,
 };
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -145,17 +144,9 @@ impl dyn Session + '_ {
     pub fn digest(&self, event: EventId) -> Option<u64> {
         self.recording()?.digest(event)
     }
-    /// The protocol's [measures](About::measures) as far as recorded: one sample for each change, the earliest first.
-    pub fn curves(&self) -> Vec<Sample> {
-        self.recording().map_or_else(Vec::new, |recording| recording.curves())
-    }
     /// The last of the first `events` events that can be replayed from one checkpoint.
     pub fn stretch(&self, events: u32) -> Range<u32> {
         self.recording().map_or(0..events, |recording| recording.stretch(events))
-    }
-    /// The first `events` events, ready to be replayed in part. A log cannot be replayed.
-    pub fn excerpts(&self, events: u32) -> Option<Box<dyn AnyExcerpts>> {
-        Some(self.recording()?.excerpts(events))
     }
 }
 

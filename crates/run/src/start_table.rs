@@ -18,7 +18,7 @@ pub use netsplit_protocols::start::{Column, Form, StartTable, Varied, WrongCell}
 /// The name of the table in files.
 pub(crate) const KEY: &str = "start";
 /// The most characters in a cell.
-pub const LONGEST_CELL: usize = 400;
+pub(crate) const LONGEST_CELL: usize = 400;
 
 /// Whether the scenario's nodes start from a given state.
 pub fn has_start(scenario: &Scenario) -> bool {
@@ -31,7 +31,7 @@ pub fn start_of(scenario: &Scenario) -> StartTable {
 }
 
 /// The same scenario with another table.
-pub fn with_start(mut scenario: Scenario, table: &StartTable) -> Scenario {
+pub(crate) fn with_start(mut scenario: Scenario, table: &StartTable) -> Scenario {
     let names = names_of(&scenario);
     let mut start = GivenStart::default();
     for (node, column, text) in table.cells().filter(|(.., text)| !text.trim().is_empty()) {

@@ -103,7 +103,7 @@ pub fn slowest(link: &Link) -> Option<Span> {
 pub(crate) fn faults(text: &str) -> Result<FaultBudget, Problem> {
     text.parse::<FaultBudget>().map_err(|error| {
         let told = error.localise();
-        Problem::Impossible(Impossible::new(TOLERATES, words("{en}", "{zh}")).with("zh", told.zh).with("en", told.en))
+        Problem::Impossible(Impossible::told(TOLERATES, told))
     })
 }
 

@@ -46,7 +46,7 @@ impl Judged {
 }
 
 /// The event at which the last of the answers came that cannot all be right.
-pub fn last_wrong_answer(refutation: &Refutation, history: &[OpNow]) -> Option<EventId> {
+pub(crate) fn last_wrong_answer(refutation: &Refutation, history: &[OpNow]) -> Option<EventId> {
     let answered = |place: &usize| history.get(*place)?.answer.as_ref().map(|(event, ..)| *event);
     refutation.culprits().iter().chain(&refutation.stuck).filter_map(answered).max()
 }

@@ -20,7 +20,7 @@ pub fn lasting(name: &str) -> &'static str {
 }
 
 /// Interns a list of names.
-pub fn lasting_list(names: &[&'static str]) -> &'static [&'static str] {
+pub(crate) fn lasting_list(names: &[&'static str]) -> &'static [&'static str] {
     let mut lists = LISTS.lock().unwrap_or_else(|poisoned| poisoned.into_inner());
     if let Some(known) = lists.get(names) {
         return known;

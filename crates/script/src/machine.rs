@@ -19,7 +19,7 @@ use netsplit_sim::told;
 use std::ops::Range;
 
 /// So many steps can be taken in one event. A step is about as much work as adding two numbers, or as copying one.
-pub const MOST_STEPS: u32 = 1_000_000;
+pub(crate) const MOST_STEPS: u32 = 1_000_000;
 /// The most items of lists and maps that an event changes for the first time: enough for all that it can make or find.
 const MOST_FIRST_COPIES: u32 = 2 * MOST_STEPS;
 /// Calls, blocks and signs within each other.
@@ -37,7 +37,7 @@ pub struct State<'a> {
 }
 
 /// One event's worth of running.
-pub struct Machine<'a> {
+pub(crate) struct Machine<'a> {
     design: &'a Design,
     state: State<'a>,
     host: &'a mut dyn Host,
@@ -96,7 +96,7 @@ impl<'a> Machine<'a> {
     ///
     /// # Errors
     /// The script goes wrong.
-    pub fn begin(&mut self, kind: fn(u16) -> Variable, first: &[Expr]) -> Run<()> {
+    pub(crate) fn begin(&mut self, kind: fn(u16) -> Variable, first: &[Expr]) -> Run<()> {
         self.begin_some(kind, (0..).zip(first))
     }
     /// The same for some of them, by their numbers.

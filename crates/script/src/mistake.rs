@@ -20,7 +20,7 @@ pub struct Wrong(pub Bilingual);
 
 impl Wrong {
     /// With its place.
-    pub fn at(self, span: &Range<u32>) -> Mistake {
+    pub(crate) fn at(self, span: &Range<u32>) -> Mistake {
         Mistake { span: span.clone(), what: self.0 }
     }
 }

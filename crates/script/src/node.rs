@@ -301,7 +301,7 @@ impl ScriptNode {
     ///
     /// # Errors
     /// There is none of that name.
-    pub fn look(&self, name: &str) -> Result<Value, Wrong> {
+    pub(crate) fn look(&self, name: &str) -> Result<Value, Wrong> {
         let Design { disk, memory, .. } = &**self.design();
         let of_another_kind = || (disk.names.contains(&name) || memory.names.contains(&name)).then_some(Value::None);
         self.value(name).cloned().or_else(of_another_kind).ok_or_else(|| {
@@ -316,11 +316,11 @@ impl ScriptNode {
         })
     }
     /// The script that it runs.
-    pub fn design(&self) -> &Arc<Design> {
+    pub(crate) fn design(&self) -> &Arc<Design> {
         &self.deployment.design
     }
     /// The script whose invariants it is held to, besides its own.
-    pub fn exam(&self) -> Option<&Arc<Design>> {
+    pub(crate) fn exam(&self) -> Option<&Arc<Design>> {
         self.deployment.exam.as_ref()
     }
     /// What went wrong with the script here, if anything did.

@@ -243,7 +243,7 @@ pub enum Operator {
 
 impl Operator {
     /// As it is written.
-    pub fn sign(self) -> &'static str {
+    pub(crate) fn sign(self) -> &'static str {
         match self {
             Operator::Equal => "==",
             Operator::Unequal => "!=",
@@ -288,7 +288,7 @@ pub enum Built {
 
 impl Built {
     /// Each with its name and how many values it takes.
-    pub const ALL: &'static [(&'static str, Built, std::ops::RangeInclusive<usize>)] = &[
+    pub(crate) const ALL: &'static [(&'static str, Built, std::ops::RangeInclusive<usize>)] = &[
         ("len", Built::Len, 1..=1),
         ("min", Built::Min, 1..=9),
         ("max", Built::Max, 1..=9),

@@ -109,7 +109,7 @@ pub const HEAVIEST: u32 = 50_000;
 
 impl Value {
     /// A list.
-    pub fn list(items: Vec<Value>) -> Value {
+    pub(crate) fn list(items: Vec<Value>) -> Value {
         let weight = items.iter().map(Value::weight).fold(1, u32::saturating_add);
         let notes = Notes::around(items.iter());
         Value::List(Arc::new(List { items, weight, notes }))
@@ -125,7 +125,7 @@ impl Value {
         Value::Text(text.into())
     }
     /// How much it weighs: about how many steps it takes to look at all of it.
-    pub fn weight(&self) -> u32 {
+    pub(crate) fn weight(&self) -> u32 {
         match self {
             _ if self.levels() > MOST_LEVELS => u32::MAX,
             Value::Text(text) => 1 + (text.len() / 16) as u32,
@@ -158,7 +158,7 @@ impl Value {
     }
 
     /// What is at a key or place; none if nothing is. Places count from 0, or from the end: -1 is the last.
-    pub fn at(&self, key: &Value) -> Result<Value, Wrong> {
+    pub(crate) fn at(&self, key: &Value) -> Result<Value, Wrong> {
         match (self, key) {
             (Value::Map(map), key) => Ok(map.pairs.get(key).cloned().unwrap_or_default()),
             (Value::List(list), Value::Number(place)) => {
@@ -179,7 +179,7 @@ impl Value {
         }
     }
     /// How many items, keys or letters it has.
-    pub fn length(&self) -> Result<usize, Wrong> {
+    pub(crate) fn length(&self) -> Result<usize, Wrong> {
         match self {
             Value::List(list) => Ok(list.items.len()),
             Value::Map(map) => Ok(map.pairs.len()),
@@ -188,7 +188,7 @@ impl Value {
         }
     }
     /// Whether a list has an item, or a map a key.
-    pub fn has(&self, item: &Value) -> Result<bool, Wrong> {
+    pub(crate) fn has(&self, item: &Value) -> Result<bool, Wrong> {
         match self {
             Value::List(list) => Ok(list.items.contains(item)),
             Value::Map(map) => Ok(map.pairs.contains_key(item)),
@@ -205,7 +205,7 @@ impl Value {
         }
     }
     /// The pairs of a map.
-    pub fn pairs(&self) -> Option<&Map<Value, Value>> {
+    pub(crate) fn pairs(&self) -> Option<&Map<Value, Value>> {
         match self {
             Value::Map(map) => Some(&map.pairs),
             _ => None,

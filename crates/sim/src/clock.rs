@@ -40,7 +40,7 @@ impl Clock {
     }
 
     /// Sets it forward or back by an offset in nanoseconds, and to a new drift. It never shows less than zero.
-    pub fn adjust(&mut self, now: Time, offset: i64, drift: i32) {
+    pub(crate) fn adjust(&mut self, now: Time, offset: i64, drift: i32) {
         let before = self.read(now).0;
         self.shown = before.saturating_add_signed(offset);
         self.set += self.shown as i64 - before as i64;

@@ -17,7 +17,7 @@ pub struct Sample {
 /// of its tick. A tick starts at one millisecond (longer in a large world, which is slow to measure) and grows with the
 /// run, so that the curves stay small.
 #[derive(Clone, Debug)]
-pub struct Curves {
+pub(crate) struct Curves {
     samples: Vec<Sample>,
     tick: Span,
     /// The end of the current tick.
@@ -42,7 +42,7 @@ impl Curves {
         self.due = Time::NEVER;
     }
     /// The samples so far.
-    pub fn samples(&self) -> &[Sample] {
+    pub(crate) fn samples(&self) -> &[Sample] {
         &self.samples
     }
 

@@ -4,11 +4,9 @@
 //! types, and stores the inner disk on its own disk. The inner process uses the node's clock and random choices; the
 //! outer process gives it an id and neighbours.
 
-use crate::card::Card;
 use crate::face::Face;
 use crate::ids::NodeId;
 use crate::process::{Cx, Effect, ErasedSerialize, Input, Node, Protocol};
-use crate::time::{Span, Time};
 use serde::{Serialize, Serializer};
 use std::cell::Cell;
 use std::hash::{Hash, Hasher};
@@ -25,10 +23,6 @@ impl<Q: Protocol> InnerDisk<Q> {
     /// The disk of a node as a protocol builds it for a world. The node need not have run.
     pub fn new(node: &dyn Node<Q>) -> InnerDisk<Q> {
         InnerDisk(node.durable(), node.disk_digest())
-    }
-    /// The card of the inner process while it is down.
-    pub fn card(&self, me: NodeId) -> Option<Card> {
-        self.0.card(me, Time::ZERO, Span::ZERO)
     }
 }
 
@@ -66,10 +60,6 @@ impl<Q: Protocol> Inner<Q> {
     /// The display data of the inner process.
     pub fn face(&self) -> Face {
         self.0.face().unwrap_or_default()
-    }
-    /// The card of the inner process.
-    pub fn card(&self, me: NodeId, clock: Time, counted: Span) -> Option<Card> {
-        self.0.card(me, clock, counted)
     }
 
     fn act<P: Protocol>(

@@ -98,7 +98,7 @@ impl Control {
 }
 
 /// Whether a disk says that a write is durable before it is.
-pub type Lying = bool;
+pub(crate) type Lying = bool;
 
 /// When in a run an intervention takes effect: a time, and after how many of that instant's events. A click on a
 /// paused run must land between two events even if they happen in the same nanosecond.

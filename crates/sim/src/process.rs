@@ -186,7 +186,7 @@ impl<'a, P: Protocol> Cx<'a, P> {
         Cx { me, neighbours, clock: Clock::default(), now, choices, out, looked: Cell::new(false), remarks: None }
     }
     /// Whether the process has looked at its clock in this handler.
-    pub fn looked_at_clock(&self) -> bool {
+    pub(crate) fn looked_at_clock(&self) -> bool {
         self.looked.get()
     }
     /// Sends a message.

@@ -37,13 +37,13 @@ impl<T> Queue<T> {
     }
 
     /// Reserves a sequence number, which orders items of the same time, for an item that is added later.
-    pub fn turn(&mut self) -> u32 {
+    pub(crate) fn turn(&mut self) -> u32 {
         self.scheduled += 1;
         self.scheduled - 1
     }
 
     /// Adds an item with a sequence number from [`Queue::turn`], as if it had been added then.
-    pub fn push_in_turn(&mut self, at: Time, turn: u32, item: T) {
+    pub(crate) fn push_in_turn(&mut self, at: Time, turn: u32, item: T) {
         let slot = match self.free.pop() {
             Some(slot) => {
                 self.slab[slot as usize] = Some(item);
@@ -67,7 +67,7 @@ impl<T> Queue<T> {
     }
 
     /// The earliest item, left where it is.
-    pub fn peek(&self) -> Option<(Time, &T)> {
+    pub(crate) fn peek(&self) -> Option<(Time, &T)> {
         let Reverse(key) = self.heap.peek()?;
         let item = self.slab[*key as u32 as usize].as_ref().expect("a key in the heap owns its slot");
         Some((Time((key >> 64) as u64), item))
@@ -126,7 +126,7 @@ impl<T> Queue<T> {
     }
 
     /// Takes every item that the predicate picks, in order of time.
-    pub fn extract(&mut self, pick: &mut dyn FnMut(&T) -> bool) -> Vec<(Time, T)> {
+    pub(crate) fn extract(&mut self, pick: &mut dyn FnMut(&T) -> bool) -> Vec<(Time, T)> {
         self.unpark();
         let mut keys: Vec<u128> = Vec::new();
         let slab = &self.slab;

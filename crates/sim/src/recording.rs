@@ -124,12 +124,6 @@ impl Fork {
     pub fn without_plan(self) -> Fork {
         Fork { unplanned: true, ..self }
     }
-    /// The faults that were planned for later moments do not happen. Requests, repairs, and the settings of links and
-    /// disks do.
-    #[must_use]
-    pub fn without_faults(self) -> Fork {
-        Fork { faultless: true, ..self }
-    }
 }
 
 impl<P: Protocol, M: Monitor<P>> Recording<P, M> {
@@ -266,7 +260,7 @@ impl<P: Protocol, M: Monitor<P>> Recording<P, M> {
         self.monitor.limit_reached()
     }
     /// Whether the cursor is at the end of a run that has reached a limit. Playing goes no further.
-    pub fn is_full(&self) -> bool {
+    pub(crate) fn is_full(&self) -> bool {
         self.limit_reached().is_some() && self.at_end()
     }
 

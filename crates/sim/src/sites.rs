@@ -39,7 +39,7 @@ impl Sites {
     }
 
     /// How much longer a message takes from one node to another.
-    pub fn between(&self, from: NodeId, to: NodeId) -> Span {
+    pub(crate) fn between(&self, from: NodeId, to: NodeId) -> Span {
         match (self.site(from), self.site(to)) {
             (Some(a), Some(b)) if a != b => self.pairs.get(&(a.min(b), a.max(b))).copied().unwrap_or(self.latency),
             _ => Span::ZERO,

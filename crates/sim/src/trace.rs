@@ -14,7 +14,7 @@ use std::marker::PhantomData;
 
 mod logged;
 
-pub use logged::{LOCAL, Logged, Misplaced};
+pub use logged::{Logged, Misplaced};
 
 /// A list that grows in chunks: growing by doubling costs wasm half its speed.
 #[derive(Clone, Debug)]
@@ -56,16 +56,12 @@ impl<T> Column<T> {
         self.chunks.get_mut(at / CHUNK)?.get_mut(at % CHUNK)
     }
     /// The rows from one index up to another.
-    pub fn range(&self, rows: std::ops::Range<usize>) -> impl DoubleEndedIterator<Item = &T> {
+    pub(crate) fn range(&self, rows: std::ops::Range<usize>) -> impl DoubleEndedIterator<Item = &T> {
         let rows = rows.start.min(self.len)..rows.end.min(self.len);
         rows.map(|at| &self.chunks[at / CHUNK][at % CHUNK])
     }
-    /// All rows.
-    pub fn iter(&self) -> impl DoubleEndedIterator<Item = &T> {
-        self.range(0..self.len)
-    }
     /// Keeps the first `len` rows.
-    pub fn truncate(&mut self, len: usize) {
+    pub(crate) fn truncate(&mut self, len: usize) {
         if len >= self.len {
             return;
         }

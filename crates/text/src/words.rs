@@ -53,10 +53,6 @@ impl Misspelt {
         let known = names.iter().map(|name| (*name).to_owned()).collect();
         Misspelt { given: given.to_owned(), meant: nearest(given, names).map(str::to_owned), known }
     }
-    /// What was probably meant, and what else there is.
-    pub fn advice(&self) -> String {
-        self.bilingual_advice().en
-    }
     /// As [`Misspelt::advice`], in both languages.
     pub fn bilingual_advice(&self) -> Bilingual {
         let meant = self.meant.as_ref().map(|name| told!("did you mean {name}? ", "是指 {name}？")).unwrap_or_default();
@@ -100,12 +96,6 @@ fn edits(from: &str, to: &str) -> usize {
         }
     }
     row[to.len()]
-}
-
-/// The hint for an unknown name, in English: the nearest known name, and then all of them.
-pub fn known(given: &str, names: &[&str]) -> String {
-    let meant = nearest(given, names).map(|name| format!("did you mean {name}? ")).unwrap_or_default();
-    format!("{meant}known: {}", listed(names.iter().copied()))
 }
 
 /// The text before a position, without the word or the number that a cut there would split.

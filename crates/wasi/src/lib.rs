@@ -23,6 +23,6 @@ mod program;
 
 pub use engines::Engine;
 pub use instance::Instance;
-pub use netsplit_wasi_types::{Boot, Disk, DiskChange, Input, Limits, Output, Reason, Refusal, Stop, Trap};
+pub use netsplit_wasi_types::{Boot, Disk, Input, Limits, Output, Reason, Refusal, Stop, Trap};
 pub use program::Program;
 pub use program::start_in;

@@ -11,6 +11,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{MessageEvent, Url, Worker, WorkerOptions, WorkerType};
 
 /// A message from the worker.
+#[allow(clippy::large_enum_variant, reason = "most messages are news, so a box would save nothing")]
 pub(crate) enum WorkerMessage {
     /// A part of the answer.
     News(News),

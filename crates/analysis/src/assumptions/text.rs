@@ -10,7 +10,7 @@ use netsplit_text::{Bilingual, Localise, told};
 
 impl Breach {
     /// The assumption and the move in one sentence. It names the move by its step in a story, or else by its event.
-    pub fn sentence(&self, names: &[String], step: Option<usize>) -> Bilingual {
+    pub(crate) fn sentence(&self, names: &[String], step: Option<usize>) -> Bilingual {
         let Breach { assumption, event, deed, .. } = self;
         let Some(claim) = claim(*assumption, names) else { return deed.clone() };
         let when = match step {

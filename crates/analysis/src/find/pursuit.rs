@@ -47,10 +47,6 @@ impl Pursuit {
         Pursuit { watch: Watch::new(query), way, at, began: false }
     }
 
-    /// The condition.
-    pub fn query(&self) -> &Query {
-        self.watch.query()
-    }
     /// How many events it has come to: for showing how far it is.
     pub fn at(&self) -> u32 {
         self.at

@@ -49,7 +49,7 @@ impl Style {
     }
 
     /// How long answers took.
-    pub fn latencies(&self, runs: &[Shown]) -> Chart {
+    pub(crate) fn latencies(&self, runs: &[Shown]) -> Chart {
         let histograms: Vec<_> = runs.iter().map(|run| run.performance.all.latency.histogram()).collect();
         let buckets = || histograms.iter().flatten();
         // A logarithmic axis has no zero: an answer in the very instant stands at its left end.
@@ -68,7 +68,7 @@ impl Style {
     }
 
     /// Latency over time: the median of each stretch as a line, the longest as dots.
-    pub fn latency(&self, runs: &[Shown]) -> Chart {
+    pub(crate) fn latency(&self, runs: &[Shown]) -> Chart {
         let highest = runs.iter().filter_map(|run| run.performance.all.latency.max()).max().unwrap_or(0);
         let of = |run: &Shown, which: fn(&super::series::Column) -> Option<u64>| {
             let every = run.performance.series.every.0 as f64;
@@ -91,7 +91,7 @@ impl Style {
     }
 
     /// Answers a second over time.
-    pub fn throughput(&self, runs: &[Shown]) -> Chart {
+    pub(crate) fn throughput(&self, runs: &[Shown]) -> Chart {
         let rate = |run: &Shown, answered: u32| f64::from(answered) * 1e9 / run.performance.series.every.0 as f64;
         let highest = runs.iter().map(|run| rate(run, run.performance.series.busiest())).fold(0.0, f64::max);
         let bars = runs.iter().map(|run| {
@@ -112,7 +112,7 @@ impl Style {
     }
 
     /// When the system, the leader and each node that failed was there and when away.
-    pub fn whereabouts(&self, runs: &[Shown]) -> Chart {
+    pub(crate) fn whereabouts(&self, runs: &[Shown]) -> Chart {
         let mut rows: Vec<(String, &Uptime, usize)> = Vec::new();
         for (nth, run) in runs.iter().enumerate() {
             let mut row = |name: &str, uptime| {

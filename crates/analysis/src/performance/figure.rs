@@ -34,10 +34,6 @@ impl Figure {
     pub fn of(&self, performance: &Performance) -> Option<u64> {
         (self.of)(performance)
     }
-    /// The figure of a name.
-    pub fn named(name: &str) -> Option<&'static Figure> {
-        FIGURES.iter().find(|figure| figure.name == name)
-    }
 }
 
 impl Unit {
@@ -51,7 +47,7 @@ impl Unit {
         }
     }
     /// A number for other programs: seconds, or a plain number with all its digits.
-    pub fn plain(self, number: u64) -> String {
+    pub(crate) fn plain(self, number: u64) -> String {
         match self {
             Unit::Time => decimal(number, 1_000_000_000, 9),
             Unit::Share => decimal(number, 1_000_000, 6),
@@ -60,7 +56,7 @@ impl Unit {
         }
     }
     /// Its name beside plain numbers.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Unit::Time => "s",
             Unit::Share | Unit::Count | Unit::Thousandths => "1",

@@ -18,12 +18,12 @@
 //! - *Bytes* are counted in the compact encoding that links use too.
 
 pub mod chart;
-pub mod distribution;
+pub(crate) mod distribution;
 pub mod figure;
 pub mod ledger;
 pub mod report;
 pub mod requests;
-pub mod series;
+pub(crate) mod series;
 pub mod traffic;
 pub mod uptime;
 
@@ -148,16 +148,16 @@ impl Served {
 
 impl Performance {
     /// How many requests were answered in a thousand seconds.
-    pub fn answered_per_kilosecond(&self) -> Option<u64> {
+    pub(crate) fn answered_per_kilosecond(&self) -> Option<u64> {
         let answered = u128::from(self.all.tally.answered()) * 1_000_000_000_000;
         u64::try_from(answered.checked_div(u128::from(self.until.0))?).ok()
     }
     /// How many messages were sent for a thousand answered requests, whoever set them off...
-    pub fn messages_per_thousand(&self) -> Option<u64> {
+    pub(crate) fn messages_per_thousand(&self) -> Option<u64> {
         (1_000 * self.traffic.sent.messages).checked_div(u64::from(self.all.tally.answered()))
     }
     /// ...and how many bytes.
-    pub fn bytes_per_thousand(&self) -> Option<u64> {
+    pub(crate) fn bytes_per_thousand(&self) -> Option<u64> {
         (1_000 * self.traffic.sent.bytes).checked_div(u64::from(self.all.tally.answered()))
     }
 }

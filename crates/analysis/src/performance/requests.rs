@@ -71,14 +71,14 @@ impl Request {
     }
 
     /// How long it took, if what was asked for was done.
-    pub fn latency(&self) -> Option<Span> {
+    pub(crate) fn latency(&self) -> Option<Span> {
         match self.fate {
             RequestFate::InTime(after) | RequestFate::Late(after) => Some(after),
             RequestFate::Refused(_) | RequestFate::Unanswered | RequestFate::Open | RequestFate::Unsupported => None,
         }
     }
     /// Whether it was answered in time; nothing while that is open, or if it never could be.
-    pub fn served(&self) -> Option<bool> {
+    pub(crate) fn served(&self) -> Option<bool> {
         match self.fate {
             RequestFate::Open | RequestFate::Unsupported => None,
             fate => Some(matches!(fate, RequestFate::InTime(_))),
@@ -121,7 +121,7 @@ impl Tally {
         self.in_time + self.late + self.refused + self.unanswered
     }
     /// How many did what was asked for.
-    pub fn answered(&self) -> u32 {
+    pub(crate) fn answered(&self) -> u32 {
         self.in_time + self.late
     }
 }

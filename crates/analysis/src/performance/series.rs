@@ -56,7 +56,7 @@ impl Series {
     }
 
     /// The most answers in a column.
-    pub fn busiest(&self) -> u32 {
+    pub(crate) fn busiest(&self) -> u32 {
         self.columns.iter().map(|column| column.answered).max().unwrap_or(0)
     }
 }

@@ -57,14 +57,6 @@ impl Traffic {
 /// No request.
 const NOBODY: u32 = u32::MAX;
 
-/// What each request set off within the first `events` events: the messages that were sent when it was made, when one of
-/// those messages arrived, or when a write was done that one of these steps began, and so on. A timer that one of these
-/// steps armed, for another round or another try, belongs to the request until that is answered; later it is housekeeping.
-/// What several requests share counts for the one that came first to send it.
-pub fn set_off(trace: &Trace, ledger: &Ledger, events: u32, history: &[OpNow]) -> Vec<Volume> {
-    set_off_by(trace, ledger, events, &Vec::from_iter(history.iter().map(RequestEvents::of)))
-}
-
 /// The events at which a request was made and answered.
 pub(super) struct RequestEvents {
     invoked: EventId,

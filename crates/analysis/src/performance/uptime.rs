@@ -27,7 +27,7 @@ pub struct Outage {
 
 impl Outage {
     /// How long it lasted, as far as known.
-    pub fn length(&self) -> Span {
+    pub(crate) fn length(&self) -> Span {
         self.to.since(self.from)
     }
 }
@@ -76,7 +76,7 @@ impl Uptime {
         sum.checked_div(over().count() as u64).map(Span)
     }
     /// The longest outage.
-    pub fn longest(&self) -> Option<Span> {
+    pub(crate) fn longest(&self) -> Option<Span> {
         self.outages.iter().map(Outage::length).max()
     }
 }

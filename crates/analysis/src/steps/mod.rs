@@ -179,7 +179,7 @@ impl Step {
     }
 
     /// Whether it drops, duplicates or damages a message. That happens as soon as the message is sent.
-    pub fn is_message_fault(&self) -> bool {
+    pub(crate) fn is_message_fault(&self) -> bool {
         matches!(self.entry(), Some(InterventionKind::Drop | InterventionKind::Duplicate | InterventionKind::Damage))
     }
 

@@ -117,7 +117,7 @@ impl Failure {
     }
 
     /// The deadlock in which a script's run ends, if it does. The cursor must be at the end.
-    pub fn deadlock(session: &dyn Session) -> Option<Failure> {
+    pub(crate) fn deadlock(session: &dyn Session) -> Option<Failure> {
         let (event, _) = deadlock(session)?;
         let told =
             told!("A request still waits, but nothing is left to happen.", "仍有请求在等待，但不会再发生任何事。");

@@ -92,7 +92,7 @@ impl FieldShape {
         }
     }
     /// Whether there is nothing: what has this shape was not made of anything that was there before.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         match self {
             FieldShape::Absent => true,
             FieldShape::Whole(text) => matches!(text.as_str(), "null" | "false" | "0" | "\"\"" | "[]" | "{}"),

@@ -41,7 +41,4 @@ pub enum InputError {
     /// It cannot be varied so.
     #[error("{0}")]
     Invariable(#[from] Invariable),
-    /// What came of it cannot be kept.
-    #[error("{0}: {why}", why = describe(.1))]
-    Unwritable(String, std::io::Error),
 }

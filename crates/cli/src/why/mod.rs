@@ -80,7 +80,12 @@ fn print_others(others: &[&str], out: &mut impl Write) -> std::io::Result<()> {
 }
 
 /// With as many steps in view as `--all` and `--steps` ask for.
-pub fn explained(session: &mut dyn Session, failure: &Failure, original: Option<&Scenario>, how: &WhyArgs) -> Story {
+pub(crate) fn explained(
+    session: &mut dyn Session,
+    failure: &Failure,
+    original: Option<&Scenario>,
+    how: &WhyArgs,
+) -> Story {
     explain(session, failure, original, if how.all { Some(usize::MAX) } else { how.steps }, &mut |_| {})
 }
 

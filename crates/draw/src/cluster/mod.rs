@@ -490,10 +490,6 @@ impl ClusterView {
     pub fn radius(&self) -> f64 {
         self.scene.as_ref().map_or(self.node_size.x, |_| SEAT) / 2.0
     }
-    /// How many times as large as usual the picture is.
-    pub fn times(&self) -> f64 {
-        self.zoom.times
-    }
 }
 
 #[cfg(test)]

@@ -41,7 +41,7 @@ impl Font {
     }
 
     /// The font that [`Font::css`] gives this text for.
-    pub fn of_css(css: &str) -> Font {
+    pub(crate) fn of_css(css: &str) -> Font {
         match css.split_once("px").map_or("", |(weight_and_size, _)| weight_and_size) {
             "600 12" => Font::SmallStrong,
             "600 13" => Font::Name,
@@ -63,7 +63,7 @@ impl Font {
     }
 
     /// Whether it is heavier than usual text.
-    pub fn is_bold(self) -> bool {
+    pub(crate) fn is_bold(self) -> bool {
         !matches!(self, Font::Small | Font::Text)
     }
 
@@ -73,7 +73,7 @@ impl Font {
     }
 
     /// The same before it is rounded up.
-    pub fn exact_width(self, text: &str) -> f64 {
+    pub(crate) fn exact_width(self, text: &str) -> f64 {
         let measured = MEASURE.get().and_then(|measure| measure(text, self));
         measured.unwrap_or_else(|| self.size() * inter::width(text, self.is_bold()))
     }

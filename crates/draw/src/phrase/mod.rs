@@ -134,7 +134,7 @@ impl Typesetter<'_> {
     }
 
     /// As many of a row's items as fit into `room` pixels, and a count of the others. A log keeps its end.
-    pub fn row(&self, row: &Row, before: Option<&[Item]>, room: f64) -> Phrase {
+    pub(crate) fn row(&self, row: &Row, before: Option<&[Item]>, room: f64) -> Phrase {
         if row.items.is_empty() && row.more == 0 {
             return Phrase::of("–".to_owned(), Look::Note, false);
         }
@@ -149,7 +149,14 @@ impl Typesetter<'_> {
     }
 
     /// As many of `items` as fit into `room` pixels, from the start or from the end. `more` others are counted as well.
-    pub fn fitted(&self, items: &[Item], more: u64, from_end: bool, before: Option<&[Item]>, room: f64) -> Phrase {
+    pub(crate) fn fitted(
+        &self,
+        items: &[Item],
+        more: u64,
+        from_end: bool,
+        before: Option<&[Item]>,
+        room: f64,
+    ) -> Phrase {
         // A count promises a value or more of the same, so the rest of a sentence is not counted.
         let left_out = |shown: usize| {
             let is_alike = |item: &Item| shown > 0 && discriminant(item) == discriminant(&items[shown - 1]);

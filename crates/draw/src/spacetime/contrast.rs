@@ -21,7 +21,7 @@ pub struct Contrast<'a> {
 
 /// An event that differs.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub struct Odd {
+pub(crate) struct Odd {
     /// Which.
     pub event: EventId,
     /// Where it is drawn.
@@ -32,7 +32,7 @@ pub struct Odd {
 
 impl Contrast<'_> {
     /// The events in view that differ.
-    pub fn odd(&self, view: &SpaceTimeView) -> Vec<Odd> {
+    pub(crate) fn odd(&self, view: &SpaceTimeView) -> Vec<Odd> {
         let dots = view.rows.dots.iter().filter(|dot| self.comparison.differs(self.side, dot.id));
         let odd = |event: EventId, at: Point| {
             let otherwise = self.comparison.counterpart(self.side, event).is_some();
@@ -41,13 +41,13 @@ impl Contrast<'_> {
         dots.map(|dot| odd(dot.id, dot.at)).collect()
     }
     /// The messages in view that differ.
-    pub fn odd_flights<'v>(&self, view: &'v SpaceTimeView) -> Vec<&'v Flight> {
+    pub(crate) fn odd_flights<'v>(&self, view: &'v SpaceTimeView) -> Vec<&'v Flight> {
         let differs = |flight: &&Flight| self.comparison.message_differs(self.side, self.traces, flight.id);
         view.rows.flights.iter().filter(differs).collect()
     }
     /// Where there are too many to show each: for each lane in view, how many in each column differ. At most so many are
     /// counted, evenly picked.
-    pub fn density(&self, view: &SpaceTimeView) -> Vec<(usize, Vec<f32>)> {
+    pub(crate) fn density(&self, view: &SpaceTimeView) -> Vec<(usize, Vec<f32>)> {
         const COUNTED: usize = 60_000;
         let (trace, scale) = (self.traces[self.side as usize], view.scale());
         let (first, last) = scale.visible();

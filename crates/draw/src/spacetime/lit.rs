@@ -49,7 +49,7 @@ impl Lit {
         Lit { decisive, is_explanation: true, ..self }
     }
     /// The event that decided a failure.
-    pub fn decisive(&self) -> Option<EventId> {
+    pub(crate) fn decisive(&self) -> Option<EventId> {
         self.decisive
     }
     /// If they explain a failure: the longest stretches before and between them, the longest first.
@@ -66,11 +66,11 @@ impl Lit {
         &self.events
     }
     /// Whether an event stands out.
-    pub fn has(&self, event: EventId) -> bool {
+    pub(crate) fn has(&self, event: EventId) -> bool {
         self.events.binary_search(&event).is_ok()
     }
     /// Whether a message does.
-    pub fn carries(&self, message: MsgId) -> bool {
+    pub(crate) fn carries(&self, message: MsgId) -> bool {
         self.messages.binary_search(&message).is_ok()
     }
 }

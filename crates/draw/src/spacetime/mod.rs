@@ -211,10 +211,6 @@ impl SpaceTimeView {
             self.window.show(from, to.max(from + least));
         }
     }
-    /// How it is shown.
-    pub fn showing(&self) -> &Showing {
-        &self.showing
-    }
     /// What the axis measures. Steps are columns, as Lamport times are.
     fn axis(&self) -> Axis {
         if self.topic.is_some() { Axis::Logical } else { self.showing.axis }
@@ -438,7 +434,7 @@ impl SpaceTimeView {
         self.time_on_axis(self.scale().time(x.max(self.gutter)))
     }
     /// Where a time is along the axis.
-    pub fn x_of(&self, time: Time) -> f64 {
+    pub(crate) fn x_of(&self, time: Time) -> f64 {
         let logical = || self.index.lines().iter().filter_map(|line| line.place_at(time)).max();
         self.scale().x(match self.axis() {
             Axis::Physical => time,

@@ -167,14 +167,14 @@ impl Surface {
     }
 
     /// Paints all from here on so many times as large, with the picture's corner there.
-    pub fn look_closer(&self, times: f64, corner: Point) {
+    pub(crate) fn look_closer(&self, times: f64, corner: Point) {
         self.closer.set((times, corner));
         self.turn(false);
     }
 
     /// Lays what is painted from here on on its other side, or back: what goes to the right then goes down, and what goes
     /// down goes to the right. For words, see [`Surface::upright`].
-    pub fn turn(&self, turned: bool) {
+    pub(crate) fn turn(&self, turned: bool) {
         self.turned.set(turned);
         let (times, corner) = self.closer.get();
         let (scale, origin) = (self.ratio * times, corner.times(self.ratio));
@@ -185,7 +185,7 @@ impl Surface {
         );
     }
     /// Paints something upright, whatever was turned.
-    pub fn upright(&self, paint: impl FnOnce()) {
+    pub(crate) fn upright(&self, paint: impl FnOnce()) {
         let turned = self.turned.get();
         self.turn(false);
         paint();
@@ -209,7 +209,7 @@ impl Surface {
     }
 
     /// A coordinate where a line of one CSS pixel is crisp.
-    pub fn crisp(&self, at: f64) -> f64 {
+    pub(crate) fn crisp(&self, at: f64) -> f64 {
         ((at * self.ratio).floor() + 0.5 * f64::from(self.ratio.round() as u32 % 2)) / self.ratio
     }
 
@@ -269,12 +269,12 @@ impl Surface {
         self.add_disc(x, y, radius);
     }
     /// One more disc in the path.
-    pub fn add_disc(&self, x: f64, y: f64, radius: f64) {
+    pub(crate) fn add_disc(&self, x: f64, y: f64, radius: f64) {
         self.move_to(x + radius, y);
         self.add_arc(x, y, radius, 0.0, TAU);
     }
     /// One more arc in the path, joined to where the path is.
-    pub fn add_arc(&self, x: f64, y: f64, radius: f64, from: f64, to: f64) {
+    pub(crate) fn add_arc(&self, x: f64, y: f64, radius: f64, from: f64, to: f64) {
         // Only a negative radius is an error.
         let radius = radius.max(0.0);
         self.call(
@@ -319,7 +319,7 @@ impl Surface {
         self.call(|canvas| canvas.shift_dashes(by), |_| ());
     }
     /// The opacity of what follows.
-    pub fn opacity(&self, alpha: f64) {
+    pub(crate) fn opacity(&self, alpha: f64) {
         let alpha = alpha.clamp(0.0, 1.0);
         self.call(|canvas| canvas.set_opacity(alpha), |recorder| recorder.style.opacity = alpha);
     }
@@ -334,7 +334,7 @@ impl Surface {
         self.write(text, point(left, y + TEXT_SHIFT), font, ink, None);
     }
     /// Writes a text from `left` on, with a rim of `ground` that keeps lines behind it from crossing its letters.
-    pub fn haloed(&self, text: &str, left: f64, y: f64, font: &str, ink: &Ink, ground: &Ink) {
+    pub(crate) fn haloed(&self, text: &str, left: f64, y: f64, font: &str, ink: &Ink, ground: &Ink) {
         self.write(text, point(left, y + TEXT_SHIFT), font, ink, Some(ground));
     }
     fn write(&self, text: &str, at: Point, font: &str, ink: &Ink, halo: Option<&Ink>) {
@@ -361,7 +361,7 @@ impl Surface {
         width
     }
     /// Shortens a text with an ellipsis until it fits.
-    pub fn shortened(&self, text: &str, font: &str, most: f64) -> String {
+    pub(crate) fn shortened(&self, text: &str, font: &str, most: f64) -> String {
         if self.width_of(text, font) <= most {
             return text.to_owned();
         }

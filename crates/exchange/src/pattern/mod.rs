@@ -14,7 +14,7 @@ mod read;
 mod search;
 mod set;
 
-pub use mistake::{BadPattern, Slip};
+pub(crate) use mistake::{BadPattern, Slip};
 use program::Op;
 pub use search::Found;
 
@@ -61,7 +61,7 @@ impl Regex {
         &self.names
     }
     /// The place of a named group among the groups.
-    pub fn group(&self, name: &str) -> Option<usize> {
+    pub(crate) fn group(&self, name: &str) -> Option<usize> {
         self.names.iter().position(|known| known == name)
     }
 }

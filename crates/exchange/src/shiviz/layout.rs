@@ -13,12 +13,6 @@ pub(super) fn execution_name(line: &str) -> Option<&str> {
     Some(line.trim().strip_prefix("=== Execution #")?.strip_suffix("===")?.trim())
 }
 
-/// The parser for a log that comes with none. That a parser finds events does not show that it is the right one: with the
-/// other, each event has the clock of its neighbour. So all lines of the log decide.
-pub fn usual_parser(log: &str) -> &'static str {
-    choose(&[log]).parser
-}
-
 /// A parser for a log.
 pub(super) struct Choice {
     pub parser: &'static str,

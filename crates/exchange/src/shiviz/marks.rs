@@ -86,10 +86,6 @@ impl Localise for Oddity {
 }
 
 impl Oddity {
-    /// The same in Simplified Chinese.
-    pub fn chinese(&self) -> String {
-        self.localise().zh
-    }
     /// Whether clocks contradict each other. Else the log is not complete.
     pub fn is_contradiction(&self) -> bool {
         matches!(self, Oddity::Beyond { .. } | Oddity::Forgot { .. })

@@ -16,8 +16,7 @@ mod write;
 
 pub use graph::Disorder;
 pub use header::{Header, header};
-pub use layout::usual_parser;
-pub use marks::{Mark, Oddity};
+pub use marks::Mark;
 pub use read::{Parser, read, read_file, read_log, read_marked};
 pub use remarks::Remark;
 pub use write::write;

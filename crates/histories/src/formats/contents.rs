@@ -45,12 +45,12 @@ impl Contents {
     }
 
     /// So many operations did not take place.
-    pub fn failed(&self) -> usize {
+    pub(crate) fn failed(&self) -> usize {
         self.calls.iter().filter(|call| call.failed).count()
     }
 
     /// So many operations were never answered.
-    pub fn unanswered(&self) -> usize {
+    pub(crate) fn unanswered(&self) -> usize {
         self.calls.iter().filter(|call| call.answer.is_none()).count()
     }
 }

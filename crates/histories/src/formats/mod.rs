@@ -17,14 +17,15 @@ mod transactions;
 mod value;
 
 pub(crate) use calls::Pairing;
-pub use calls::{Call, Event, EventKind};
+pub use calls::{Call, Event};
 pub use contents::Contents;
 pub use failed_update::failed_update;
 pub use names::Names;
 pub(crate) use packed::words as packed_words;
-pub use reading::{History, counters, locks, queues, sets, stores};
+pub(crate) use reading::locks;
+pub use reading::{History, counters, queues, sets, stores};
 pub(crate) use reading::{SetCall, history, unknown};
-pub use source::{LONGEST_FILE, LONGEST_TOKEN, Mistake, Position};
+pub use source::{LONGEST_FILE, Mistake, Position};
 pub use transactions::{lists, registers};
 pub use value::Value;
 
@@ -56,7 +57,7 @@ impl Format {
 }
 
 /// So many operations a history has at most.
-pub const MOST_OPERATIONS: usize = 4_000_000;
+pub(crate) const MOST_OPERATIONS: usize = 4_000_000;
 
 /// Reads a history, in the format that it looks like if none is given. What did not happen is left out.
 pub fn read(format: Option<Format>, from: impl BufRead) -> Result<Vec<Call>, Mistake> {

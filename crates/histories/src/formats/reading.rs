@@ -27,7 +27,7 @@ pub fn stores(calls: &[Call], register: bool) -> Result<(kv::Key, Vec<KeyedOpera
 }
 
 /// Operations on locks.
-pub fn locks(calls: &[Call]) -> History<lock::Lock> {
+pub(crate) fn locks(calls: &[Call]) -> History<lock::Lock> {
     history::<lock::Lock>(calls, |call| {
         let input = match call.function.as_str() {
             "acquire" | "lock" => lock::Input::Acquire,

@@ -57,7 +57,7 @@ const MOST_SHOWN: usize = 80;
 pub const LONGEST_FILE: u64 = 1 << 30;
 
 /// So many bytes a line, a text or a name in it has at most.
-pub const LONGEST_TOKEN: usize = 16 << 20;
+pub(crate) const LONGEST_TOKEN: usize = 16 << 20;
 
 /// A file that is read byte by byte.
 pub struct Source<R> {

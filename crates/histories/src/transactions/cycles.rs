@@ -23,7 +23,7 @@ pub enum Phenomenon {
 
 impl Phenomenon {
     /// All, the worst first.
-    pub const ALL: [Phenomenon; 5] =
+    pub(crate) const ALL: [Phenomenon; 5] =
         [Phenomenon::G0, Phenomenon::G1c, Phenomenon::GSingle, Phenomenon::GNonadjacent, Phenomenon::G2];
 
     /// What begins such a cycle: it has at least one of these.
@@ -64,7 +64,7 @@ pub enum Scope {
 
 impl Scope {
     /// All, the narrowest first.
-    pub const ALL: [Scope; 3] = [Scope::Dependencies, Scope::Session, Scope::RealTime];
+    pub(crate) const ALL: [Scope; 3] = [Scope::Dependencies, Scope::Session, Scope::RealTime];
 
     pub(super) fn has(self, because: Because) -> bool {
         match because {

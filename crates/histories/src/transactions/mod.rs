@@ -13,7 +13,7 @@ mod report;
 mod versions;
 
 pub use cycles::{Phenomenon, Scope};
-pub use report::{Anomaly, Dependency, Isolation, Kind, Report};
+pub use report::{Anomaly, Isolation, Kind, Report};
 
 use crate::verdict::{Because, Budget};
 use std::collections::HashMap;

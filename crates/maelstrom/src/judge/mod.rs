@@ -57,7 +57,7 @@ pub fn judge_excusing_outages(test: &Test, records: &[Record]) -> Report {
 }
 
 /// The same with another budget for the checker's searches.
-pub fn judge_within(test: &Test, records: &[Record], budget: Budget) -> Report {
+pub(crate) fn judge_within(test: &Test, records: &[Record], budget: Budget) -> Report {
     report(test, records, budget, false)
 }
 

@@ -11,7 +11,7 @@ pub mod write_back;
 use crate::HashRing;
 use crate::picture::Picture;
 pub(crate) use begin::config;
-pub use begin::{AnyProtocol, BeginLocals, Begun, Looped, Misunderstood, Obstacle, Outset, Settings, usual_settings};
+pub use begin::{AnyProtocol, Begun, Looped, Misunderstood, Obstacle, Outset, Settings, usual_settings};
 pub use locals::AnyLocals;
 use netsplit_sim::card::{Card, Content, Item, Quorum, Row};
 use netsplit_sim::process::ErasedSerialize;
@@ -21,7 +21,8 @@ use netsplit_sim::{
 };
 use serde::Serialize;
 use serde_json::{Error, Value};
-pub use shown::{Described, LastRequest, SeeSent};
+pub use shown::Described;
+pub(crate) use shown::{LastRequest, SeeSent};
 use std::cell::RefCell;
 use std::ops::{ControlFlow, Range};
 use std::rc::Rc;

@@ -24,6 +24,10 @@ impl Impossible {
     pub fn new(setting: &'static str, words: Words) -> Impossible {
         Impossible { setting, words, gaps: Vec::new(), place: None }
     }
+    /// The same with a finished sentence.
+    pub fn told(setting: &'static str, Bilingual { en, zh }: Bilingual) -> Impossible {
+        Impossible::new(setting, words("{en}", "{zh}")).with("zh", zh).with("en", en)
+    }
     /// Sets the value of a placeholder.
     #[must_use]
     pub fn with(mut self, gap: &'static str, value: impl fmt::Display) -> Impossible {
@@ -31,7 +35,7 @@ impl Impossible {
         self
     }
     /// What is wrong, in Simplified Chinese.
-    pub fn chinese(&self) -> String {
+    pub(crate) fn chinese(&self) -> String {
         self.fill(self.words.chinese())
     }
     fn fill(&self, text: &str) -> String {

@@ -4,7 +4,7 @@
 //! files, links and the page need to know no protocol. An empty table gives the ordinary start.
 
 use crate::picture::PictureKind;
-use crate::{Bugs, Cast, Entry, Impossible, Words, words};
+use crate::{Bugs, Cast, Entry, Impossible, Words};
 use netsplit_sim::{Bilingual, Node, NodeId, told};
 use serde_json::Value;
 use std::ops::RangeInclusive;
@@ -14,7 +14,7 @@ use std::rc::Rc;
 pub type Nodes<E> = Vec<Rc<dyn Node<E>>>;
 
 /// As [`Entry::processes`], from what is given.
-pub type MakeNodes<E> = fn(&<E as Entry>::Config, Bugs, &Cast, &Given) -> Result<Nodes<E>, Unfit>;
+pub(crate) type MakeNodes<E> = fn(&<E as Entry>::Config, Bugs, &Cast, &Given) -> Result<Nodes<E>, Unfit>;
 
 /// How a protocol lets a question set it up.
 pub struct Setup<E: Entry> {
@@ -221,9 +221,7 @@ impl From<Unfit> for Impossible {
     fn from(unfit: Unfit) -> Impossible {
         match unfit {
             Unfit::Setting(setting) => setting,
-            Unfit::Cell(WrongCell { why, .. }) => {
-                Impossible::new("start", words("{en}", "{zh}")).with("zh", why.zh).with("en", why.en)
-            }
+            Unfit::Cell(WrongCell { why, .. }) => Impossible::told("start", why),
         }
     }
 }

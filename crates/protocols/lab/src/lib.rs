@@ -25,7 +25,6 @@ mod sentences;
 pub mod violations;
 
 pub use description::agrees_with_itself;
-pub use mutant::Handler;
 
 /// A run of one protocol in a test.
 pub struct Lab<E: Entry> {

@@ -6,9 +6,9 @@ use crate::model::Scenario;
 use crate::problem::Problem;
 use crate::tree::Tree;
 use crate::{catalogue, faults, names};
+use netsplit_protocols::Impossible;
 use netsplit_protocols::picture::PictureKind;
 use netsplit_protocols::{DRAWING_SETTINGS, Notation};
-use netsplit_protocols::{Impossible, words};
 use netsplit_sim::{Bilingual, NodeId, Span, Topology, told};
 use netsplit_text::words::quoted;
 use std::collections::BTreeSet;
@@ -184,6 +184,6 @@ fn node_name(scenario: &Scenario, node: NodeId) -> String {
 }
 
 fn warning(place: Vec<Step>, text: Bilingual) -> Unplayable {
-    let impossible = Impossible::new("drawing", words("{en}", "{zh}")).with("zh", text.zh).with("en", text.en);
+    let impossible = Impossible::told("drawing", text);
     Unplayable { place, ..Unplayable::new(Problem::Impossible(impossible)) }
 }

@@ -33,7 +33,7 @@ pub enum Aim {
 
 impl Aim {
     /// All of them.
-    pub const ALL: [Aim; 12] = [
+    pub(crate) const ALL: [Aim; 12] = [
         Aim::Minority,
         Aim::EachNode,
         Aim::Restarts,
@@ -72,7 +72,7 @@ impl Aim {
     }
 
     /// It needs one of these kinds of faults, if there are any.
-    pub fn needs(self) -> &'static [Nemesis] {
+    pub(crate) fn needs(self) -> &'static [Nemesis] {
         match self {
             Aim::Minority | Aim::EachNode | Aim::RoleChanges | Aim::Points => &Nemesis::ALL,
             Aim::Restarts => &[Nemesis::Kill],

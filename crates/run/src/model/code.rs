@@ -23,7 +23,7 @@ pub enum Code {
 
 impl Code {
     /// The code of a protocol before a scenario has given any.
-    pub fn blank(protocol: &str) -> Code {
+    pub(crate) fn blank(protocol: &str) -> Code {
         match protocol {
             SCRIPT => Code::Script { text: None, exam: None },
             PROGRAM => Code::Program(Program::default()),

@@ -14,7 +14,7 @@ pub struct GivenStart {
 
 impl GivenStart {
     /// Whether the nodes start as they always do.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.shared.is_empty() && self.rows.is_empty()
     }
 }

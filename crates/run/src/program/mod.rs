@@ -17,10 +17,11 @@ pub use must_answer::with_must_answer;
 pub use nemesis::Nemesis;
 pub use nemesis::read_nemesis;
 pub use netsplit_maelstrom as maelstrom;
+pub(crate) use netsplit_program::MISSING;
 pub use netsplit_program::{
-    ABOUT, CLIENT, Config, Digest, Instance, Interpreter, KEEPS_RUNNING, Loaded, MISSING, NODE, NotADigest, Outputs,
-    PRINTED, PROGRAM, PROTOCOL, Stopped, Summary, add_program, collect_fresh, executions, forget, history, install,
-    misses, program_bytes, refused, remember, request, summary, take_fresh,
+    ABOUT, CLIENT, Config, Digest, Instance, Interpreter, KEEPS_RUNNING, Loaded, NODE, Outputs, PRINTED, PROGRAM,
+    PROTOCOL, Stopped, Summary, add_program, collect_fresh, executions, forget, history, install, misses,
+    program_bytes, refused, remember, request, summary, take_fresh,
 };
 pub use netsplit_wasi_types as wasi;
 pub(crate) use options::PACE;

@@ -64,12 +64,7 @@ pub(super) struct KindBlock<'a> {
     pub is_closed: bool,
 }
 
-impl<'a> Declared<'a> {
-    /// What the tokens of a text declare.
-    pub fn of(text: &'a str, tokens: &[Token]) -> Declared<'a> {
-        scan(text, tokens).0
-    }
-}
+impl<'a> Declared<'a> {}
 
 pub(super) fn scan<'a>(text: &'a str, tokens: &[Token]) -> (Declared<'a>, Outline<'a>) {
     let (mut declared, mut outline) = (Declared::default(), Outline::default());

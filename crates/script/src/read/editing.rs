@@ -5,7 +5,7 @@ use crate::program::Built;
 use crate::token::{KEYWORDS, Kind, Token, tokens};
 
 /// The words that have a meaning in some places, and are names everywhere else.
-pub const CONTEXTUAL: &[&str] = &[
+pub(crate) const CONTEXTUAL: &[&str] = &[
     "abandon",
     "all",
     "answers",

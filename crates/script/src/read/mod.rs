@@ -19,8 +19,9 @@ mod steps;
 
 pub(crate) use constant::constant;
 pub(crate) use coverage::is_constant;
-pub use declared::{Declared, Signature};
-pub use editing::{CONTEXTUAL, highlight, vocabulary};
+pub use declared::Declared;
+pub(crate) use declared::Signature;
+pub use editing::{highlight, vocabulary};
 pub use habits::warnings;
 
 use crate::design::{Design, PATIENCE};

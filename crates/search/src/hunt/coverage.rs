@@ -52,7 +52,7 @@ impl Covered {
         self.evidence.add(&other.evidence);
     }
     /// The lines of the pseudo-code that never ran, as indices into [`About::lines`].
-    pub fn lines_never_run(&self, about: &About) -> Vec<u16> {
+    pub(crate) fn lines_never_run(&self, about: &About) -> Vec<u16> {
         (0..about.lines.len() as u16).filter(|line| !self.lines.contains(line)).collect()
     }
 

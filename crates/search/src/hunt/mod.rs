@@ -68,7 +68,7 @@ mod walks;
 
 pub use catch::{Catch, Small, Wanted, needed_faults};
 pub use coverage::{Covered, add_evidence, evidence};
-pub use effort::{Effort, effort_to_find};
+pub use effort::effort_to_find;
 pub use evidence::Evidence;
 pub use known_bug::{BugReport, hunt_bug, scenario_of_bug, without_bug};
 pub use needed_faults::NeededFaults;
@@ -76,7 +76,7 @@ pub use netsplit_run::fault_budget::{BudgetError, FaultBudget, FaultKind};
 pub use never_repeated::NeverRepeated;
 pub use no_verdict::{NoVerdictReason, RunsWithoutVerdict, add_runs_without_verdict, runs_without_verdict};
 pub use not_green::{NotGreen, why_exploration_not_green, why_not_green};
-pub use points::{PointCoverage, RunCount};
+pub use points::PointCoverage;
 pub use promises::Basis;
 
 use crate::shrink::Shrinking;

@@ -11,7 +11,8 @@ mod coverage;
 mod setup;
 mod snapshot;
 
-pub use coverage::{PointCoverage, RunCount};
+pub use coverage::PointCoverage;
+pub(crate) use coverage::RunCount;
 
 use super::attack::{Attack, Exposure, Phase, PointFault, Steps};
 use super::coverage::Covered;

@@ -103,7 +103,7 @@ pub(super) fn retest(
 /// Makes a run that fails the answer. `flaw` is that of the find.
 pub(super) fn note_failure(result: &mut Retest, flaw: &Flaw, (other, run): (Flaw, Scenario)) {
     let mut text = other.localise();
-    if let Some(error) = find_error(&run, &other.clone().into()) {
+    if let Some(error) = find_error(&run, &other) {
         text = told!([text, error], "{text}: {error}", "{text}：{error}");
     }
     if outcome::is_same(&other, flaw) {

@@ -20,7 +20,7 @@ use std::collections::{BTreeMap, BTreeSet};
 const SHORT: u64 = 30;
 
 /// Whether a search of a scenario may play by hand: it is a user's script that must survive any order of events.
-pub fn may_play_by_hand(scenario: &Scenario, allowance: &Allowance) -> bool {
+pub(crate) fn may_play_by_hand(scenario: &Scenario, allowance: &Allowance) -> bool {
     let (can, tolerance) = (Capabilities::of(scenario), allowance.tolerance());
     let orders = [FaultKind::Lose, FaultKind::Hold, FaultKind::Fire, FaultKind::Pause];
     let bounds_nodes = tolerance.down.is_some() || !tolerance.reliable.is_empty();

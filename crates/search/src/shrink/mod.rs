@@ -17,9 +17,10 @@ mod settings;
 mod shrinker;
 mod variants;
 
-pub use by_hand::may_play_by_hand;
-pub use nodes::can_lose_nodes;
-pub use shrinker::{SHRINK_BUDGET, Scope, Shrinking, open_branch};
+pub(crate) use by_hand::may_play_by_hand;
+pub(crate) use nodes::can_lose_nodes;
+pub(crate) use shrinker::SHRINK_BUDGET;
+pub use shrinker::{Scope, Shrinking, open_branch};
 
 use netsplit_analysis::flaws::Flaw;
 use netsplit_analysis::replay::{Replay, fails_at};

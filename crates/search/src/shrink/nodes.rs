@@ -84,7 +84,7 @@ fn needs_faults(shrinker: &mut Shrinker, scenario: &Scenario) -> bool {
 
 /// Whether shrinking may remove nodes. An exercise has its number of nodes, and only the steps are renumbered.
 /// A user's invariants and requests may name or count nodes.
-pub fn can_lose_nodes(scenario: &Scenario) -> bool {
+pub(crate) fn can_lose_nodes(scenario: &Scenario) -> bool {
     scenario.exam().is_none()
         && Additions::of(scenario).is_empty()
         && !has_start(scenario)

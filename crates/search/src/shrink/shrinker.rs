@@ -15,7 +15,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// How much [work](netsplit_analysis::replay::work) the replays may take without any progress: some seconds.
-pub const SHRINK_BUDGET: u32 = 4_000_000;
+pub(crate) const SHRINK_BUDGET: u32 = 4_000_000;
 /// A large run gets the work of this many replays instead...
 const LEAST_REPLAYS: u64 = 100;
 /// ...and its clean-up this many for each entry...

@@ -47,8 +47,9 @@ use netsplit_sim::NodeId;
 use netsplit_sim::locals::Act;
 use numbers::Seen;
 pub use requests::UnsentRequest;
+pub(crate) use requests::any_requests;
+pub use requests::requests;
 use requests::{Requests, Stage};
-pub use requests::{any_requests, requests};
 use rows::Rows;
 pub use scope::{Scope, tolerated};
 pub use shared::Explored;
@@ -57,7 +58,7 @@ use std::ops::Range;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex};
 use steps::Registry;
-pub use walk::{Counterexample, Walker};
+pub(crate) use walk::Walker;
 pub use worker::Worker;
 
 /// Larger clusters are not searched outside time: each step looks at every pair of nodes.
@@ -249,7 +250,7 @@ impl Space {
         (space, worker)
     }
     /// One more worker, with processes of its own.
-    pub fn worker(&self, locals: Box<dyn AnyLocals>) -> Worker {
+    pub(crate) fn worker(&self, locals: Box<dyn AnyLocals>) -> Worker {
         Worker::new(locals, self)
     }
 
@@ -274,7 +275,7 @@ impl Space {
         self.gambled.load(Ordering::Relaxed)
     }
     /// Whether some process has read its clock, which stands still.
-    pub fn has_read_clock(&self) -> bool {
+    pub(crate) fn has_read_clock(&self) -> bool {
         self.clock.load(Ordering::Relaxed)
     }
     /// So many bytes are in use for what was seen, and for what is to be gone through next.

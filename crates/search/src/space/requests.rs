@@ -72,7 +72,7 @@ impl Localise for UnsentRequest {
 
 impl Requests {
     /// The first requests that the scenario plans for fixed nodes, in their order.
-    pub fn of_timeline(scenario: &Scenario, count: u8) -> Requests {
+    pub(crate) fn of_timeline(scenario: &Scenario, count: u8) -> Requests {
         let mut planned: Vec<_> = scenario.timeline.iter().filter(|planned| is_request(&planned.what)).collect();
         planned.shared_sort_by_key(|planned| planned.when);
         let planned: Vec<_> = planned.iter().take(count.into()).map(|planned| at_once(planned.what.clone())).collect();
@@ -202,7 +202,7 @@ fn receivers(about: &About, scenario: &Scenario, request: &str) -> Vec<NodeId> {
 }
 
 /// So many requests of any kind, changes of the cluster among them, by clients in turn.
-pub fn any_requests(about: &'static About, scenario: &Scenario, count: u8) -> Vec<Planned<Tree>> {
+pub(crate) fn any_requests(about: &'static About, scenario: &Scenario, count: u8) -> Vec<Planned<Tree>> {
     let clients: Vec<NodeId> = names::clients(about, scenario).collect();
     let mut draw = Draw::new(scenario.seed);
     let one = |(nth, client): (u32, &NodeId)| {

@@ -11,7 +11,7 @@ use netsplit_sim::{NodeId, Planned};
 use std::sync::Arc;
 
 /// Whoever walks, with processes of its own.
-pub struct Walker {
+pub(crate) struct Walker {
     steps: Steps,
     nodes: usize,
     asked: Vec<NodeId>,
@@ -19,7 +19,7 @@ pub struct Walker {
 
 /// An order of events of which the last violates an invariant.
 #[derive(Clone, Debug)]
-pub struct Counterexample {
+pub(crate) struct Counterexample {
     /// The events.
     pub events: Vec<Event>,
     /// The invariant.
@@ -62,7 +62,7 @@ impl Walker {
         Walker { steps: Steps::new(locals, Arc::new(Registry::default())), nodes, asked }
     }
     /// Whether it has seen so much that another should go on.
-    pub fn is_full(&self) -> bool {
+    pub(crate) fn is_full(&self) -> bool {
         self.steps.len() > MOST_STATES
     }
     /// How many local states and messages it keeps.
@@ -71,7 +71,7 @@ impl Walker {
     }
 
     /// Walks for so many events, or until an invariant is violated. Answers with how many events there were, too.
-    pub fn walk(&mut self, draw: &mut Draw, length: usize) -> (usize, Option<Counterexample>) {
+    pub(crate) fn walk(&mut self, draw: &mut Draw, length: usize) -> (usize, Option<Counterexample>) {
         let habits = Habits {
             other: 2 + draw.0.below(25),
             rush: draw.0.below(100),
@@ -180,7 +180,7 @@ impl Walker {
     }
 
     /// The same violation by fewer events: each is left out that it does not need.
-    pub fn shorten(&mut self, found: Counterexample) -> Counterexample {
+    pub(crate) fn shorten(&mut self, found: Counterexample) -> Counterexample {
         let Some(mut short) = self.again(&found.events, found.invariant) else { return found };
         loop {
             let before = short.len();
@@ -231,7 +231,7 @@ impl Walker {
     ///
     /// # Errors
     /// The scenario cannot be played.
-    pub fn replay(
+    pub(crate) fn replay(
         &mut self,
         found: &Counterexample,
         base: &Scenario,

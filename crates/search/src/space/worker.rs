@@ -372,14 +372,14 @@ impl Worker {
 
     /// The digests of the nodes' local states, and of what the monitor remembers.
     #[cfg(test)]
-    pub fn combination(&mut self, row: &[u32]) -> Vec<u64> {
+    pub(crate) fn combination(&mut self, row: &[u32]) -> Vec<u64> {
         let memory = self.steps.memory(row[2 * self.nodes + 1]);
         row[..self.nodes].iter().map(|state| self.steps.digest(*state)).chain([memory]).collect()
     }
 
     /// The messages that the nodes sent when they started, and the events that lead to a find: the latest is the one that violates
     /// the invariant.
-    pub fn way(&mut self, space: &Space, find: &Find) -> (Vec<u32>, Vec<Event>) {
+    pub(crate) fn way(&mut self, space: &Space, find: &Find) -> (Vec<u32>, Vec<Event>) {
         let mut steps = vec![find.step];
         for level in space.trail.iter().rev().filter(|_| !find.is_at_start()) {
             let (place, _) = steps[steps.len() - 1];
@@ -430,7 +430,7 @@ impl Worker {
     ///
     /// # Errors
     /// The scenario cannot be played.
-    pub fn replay(
+    pub(crate) fn replay(
         &mut self,
         space: &Space,
         find: &Find,

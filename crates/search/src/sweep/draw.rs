@@ -25,7 +25,7 @@ impl Draw {
         low + self.0.below(high + 1 - low)
     }
     /// Milliseconds, to a tenth: finer times make links longer and find no more.
-    pub fn millis(&mut self, low: u64, high: u64) -> Span {
+    pub(crate) fn millis(&mut self, low: u64, high: u64) -> Span {
         Span::micros(100 * self.between(low * 10, high * 10))
     }
     /// A length of time, short ones as likely as long ones: first the order of magnitude is drawn.
@@ -35,7 +35,7 @@ impl Draw {
         self.millis(scale.min(high), (2 * scale).min(high))
     }
     /// A share, to a tenth of a percent, above zero.
-    pub fn percent(&mut self, most: u64) -> Ratio {
+    pub(crate) fn percent(&mut self, most: u64) -> Ratio {
         Ratio::new(self.between(1, most * 10) as u32, 1_000)
     }
 
@@ -56,7 +56,7 @@ impl Draw {
     }
 
     /// The same link, worse.
-    pub fn bad_link(&mut self, link: Link) -> Link {
+    pub(crate) fn bad_link(&mut self, link: Link) -> Link {
         Link {
             loss: if self.one_in(2) { self.percent(30) } else { link.loss },
             duplicate: if self.one_in(3) { self.percent(20) } else { link.duplicate },
@@ -73,7 +73,7 @@ impl Draw {
     }
 
     /// Something about the cluster itself, if anything of that kind can be asked for.
-    pub fn change(&mut self, about: &About) -> Option<Tree> {
+    pub(crate) fn change(&mut self, about: &About) -> Option<Tree> {
         self.op_of(about, about.ops.iter().any(|op| op.cluster))
     }
 
@@ -160,4 +160,4 @@ fn form(about: &About, op: &OpForm) -> Tree {
 }
 
 /// The second key of an operation on two keys. In sweeps, `{k}` is one of k0 to k3.
-pub const ANOTHER_KEY: &str = "k7";
+pub(crate) const ANOTHER_KEY: &str = "k7";

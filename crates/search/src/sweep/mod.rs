@@ -8,8 +8,9 @@ pub(crate) mod hand_back;
 pub(crate) mod storm;
 
 pub use anything::random_scenario;
-pub use bug_rates::{BugRate, bug_rate};
-pub use draw::{ANOTHER_KEY, Draw, requests};
+pub use bug_rates::bug_rate;
+pub(crate) use draw::ANOTHER_KEY;
+pub use draw::{Draw, requests};
 pub use hand_back::hand_back;
 pub use storm::{filled_in, generate};
 

@@ -57,10 +57,6 @@ impl<K, V> Map<K, V> {
     pub fn values_mut(&mut self) -> impl DoubleEndedIterator<Item = &mut V> + ExactSizeIterator {
         self.rows.iter_mut().map(|(_, value)| value)
     }
-    /// All keys, by value.
-    pub fn into_keys(self) -> impl DoubleEndedIterator<Item = K> + ExactSizeIterator {
-        self.rows.into_iter().map(|(key, _)| key)
-    }
     /// All values, by value.
     pub fn into_values(self) -> impl DoubleEndedIterator<Item = V> + ExactSizeIterator {
         self.rows.into_iter().map(|(_, value)| value)
@@ -76,10 +72,6 @@ impl<K, V> Map<K, V> {
     /// Takes the entry with the least key.
     pub fn pop_first(&mut self) -> Option<(K, V)> {
         (!self.rows.is_empty()).then(|| self.rows.remove(0))
-    }
-    /// Takes the entry with the greatest key.
-    pub fn pop_last(&mut self) -> Option<(K, V)> {
-        self.rows.pop()
     }
     /// Keeps the entries that the predicate picks.
     pub fn retain(&mut self, mut keep: impl FnMut(&K, &mut V) -> bool) {
@@ -189,7 +181,7 @@ impl<'a, K, V> Entry<'a, K, V> {
 /// The entries of a map.
 pub type Entries<'a, K, V> = std::iter::Map<std::slice::Iter<'a, (K, V)>, fn(&'a (K, V)) -> (&'a K, &'a V)>;
 /// The entries of a map, with mutable values.
-pub type EntriesMut<'a, K, V> =
+pub(crate) type EntriesMut<'a, K, V> =
     std::iter::Map<std::slice::IterMut<'a, (K, V)>, fn(&'a mut (K, V)) -> (&'a K, &'a mut V)>;
 
 impl<'a, K, V> IntoIterator for &'a Map<K, V> {

@@ -10,7 +10,7 @@ mod set;
 #[cfg(test)]
 mod tests;
 
-pub use map::{Entries, EntriesMut, Entry, Map};
+pub use map::{Entries, Entry, Map};
 pub use set::Set;
 
 use std::ops::{Bound, RangeBounds};

@@ -49,14 +49,6 @@ impl<T> Set<T> {
     pub fn last(&self) -> Option<&T> {
         self.rows.last()
     }
-    /// Takes the least item.
-    pub fn pop_first(&mut self) -> Option<T> {
-        (!self.rows.is_empty()).then(|| self.rows.remove(0))
-    }
-    /// Takes the greatest item.
-    pub fn pop_last(&mut self) -> Option<T> {
-        self.rows.pop()
-    }
     /// Keeps the items that the predicate picks.
     pub fn retain(&mut self, keep: impl FnMut(&T) -> bool) {
         self.rows.retain(keep);

@@ -26,7 +26,7 @@ fn a_map_is_what_a_tree_is() {
         if dice.below(100) == 0 {
             map.retain(|key, _| key % 3 > 0);
             tree.retain(|key, _| key % 3 > 0);
-            assert_eq!((map.pop_first(), map.pop_last()), (tree.pop_first(), tree.pop_last()));
+            assert_eq!(map.pop_first(), tree.pop_first());
             assert!(map.split_off(&30).into_iter().eq(tree.split_off(&30)));
         }
         assert!(map.iter().eq(&tree));

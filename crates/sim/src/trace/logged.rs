@@ -8,7 +8,7 @@ use crate::time::Time;
 use std::collections::BTreeMap;
 
 /// The timer name for logged events that received nothing. They count as timer events, because their cause is local.
-pub const LOCAL: &str = "local";
+pub(crate) const LOCAL: &str = "local";
 
 /// An event of an external log.
 #[derive(Clone, PartialEq, Eq, Debug)]

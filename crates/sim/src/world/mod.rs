@@ -208,7 +208,7 @@ impl<P: Protocol> World<P> {
     }
 
     /// Puts the nodes at sites. It affects the messages that are sent from now on.
-    pub fn set_sites(&mut self, sites: Sites) {
+    pub(crate) fn set_sites(&mut self, sites: Sites) {
         self.sites = Some(Arc::new(sites));
     }
     /// The sites of its nodes, if it has any.
@@ -230,7 +230,7 @@ impl<P: Protocol> World<P> {
     }
     /// The digest of the latest event alone: its input, and the resulting state of its node. It excludes the event's id
     /// and time, so that events of two runs can be compared. Zero with hashing off.
-    pub fn sealed(&self) -> u64 {
+    pub(crate) fn sealed(&self) -> u64 {
         self.sealed
     }
     /// How many nodes there are.

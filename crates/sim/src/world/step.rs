@@ -23,7 +23,7 @@ pub enum Step {
 
 impl<P: Protocol> World<P> {
     /// Starts the next node that has not been started, at time zero; `None` once all have been.
-    pub fn boot_next(&mut self, record: &mut impl Recorder<P>) -> Option<EventId> {
+    pub(crate) fn boot_next(&mut self, record: &mut impl Recorder<P>) -> Option<EventId> {
         let node = NodeId(u16::try_from(self.events).ok().filter(|&n| usize::from(n) < self.slots.len())?);
         Some(self.boot(node, Kind::Boot, record))
     }

@@ -47,7 +47,7 @@ impl List {
     }
 
     /// What people call it.
-    pub fn title(self) -> Words {
+    pub(crate) fn title(self) -> Words {
         match self {
             List::Protocols => words("Protocols", "协议"),
             List::Labs => words("Labs", "实验"),

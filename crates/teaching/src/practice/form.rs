@@ -114,7 +114,7 @@ impl Field {
 
 impl Quantity {
     /// How many numbers it adds to an answer.
-    pub fn width(self) -> usize {
+    pub(crate) fn width(self) -> usize {
         if let Quantity::Vector(width) = self { width } else { 1 }
     }
 
@@ -150,7 +150,7 @@ impl Answer {
     }
 
     /// Its numbers. Empty if it picks choices.
-    pub fn numbers(&self) -> &[i64] {
+    pub(crate) fn numbers(&self) -> &[i64] {
         if let Answer::Numbers(numbers) = self { numbers } else { &[] }
     }
 }

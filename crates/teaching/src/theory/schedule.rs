@@ -86,7 +86,7 @@ impl Scheduler {
         self.decision
     }
     /// Whether all is known of all choices.
-    pub fn is_done(&self) -> bool {
+    pub(crate) fn is_done(&self) -> bool {
         self.decision.is_some() || self.choices.iter().all(|choice| choice.idle || choice.reach().is_some())
     }
     /// What can still be decided, if that is known by now.

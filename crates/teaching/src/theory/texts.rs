@@ -17,7 +17,7 @@ macro_rules! texts {
 
 /// The text of that name; empty if there is none, or if it has not come yet.
 #[cfg(not(any(not(target_arch = "wasm32"), feature = "gallery")))]
-pub fn text(name: &str) -> &'static str {
+pub(crate) fn text(name: &str) -> &'static str {
     netsplit_run::gallery::shelved("theory", name)
 }
 

@@ -54,7 +54,7 @@ impl Configuration {
         Some(Configuration { world: recording.world().fork() })
     }
     /// The same, with other coins to fall.
-    pub fn reseeded(mut self, seed: Seed) -> Configuration {
+    pub(crate) fn reseeded(mut self, seed: Seed) -> Configuration {
         self.world.reseed(seed);
         self
     }
@@ -185,7 +185,7 @@ impl ValencySearch {
     }
 
     /// Tries some orders at random, if that has not been done; true if that was enough.
-    pub fn glance(&mut self, memory: &mut Memory, enough: &mut dyn FnMut() -> bool) -> bool {
+    pub(crate) fn glance(&mut self, memory: &mut Memory, enough: &mut dyn FnMut() -> bool) -> bool {
         while !self.done && self.tried < TRIED && !enough() {
             match self.start.take() {
                 Some(start) => self.try_one(start, memory),

@@ -143,13 +143,13 @@ mod system {
 mod system {
     use win32job::{ExtendedLimitInfo, Job};
 
-    pub fn prepare(_: &mut std::process::Command) {}
+    pub(crate) fn prepare(_: &mut std::process::Command) {}
 
-    pub fn end_descendants(_: &std::process::Child) {}
+    pub(crate) fn end_descendants(_: &std::process::Child) {}
 
-    pub fn pause(_: &std::process::Child, _: bool) {}
+    pub(crate) fn pause(_: &std::process::Child, _: bool) {}
 
-    pub fn guard_exits() -> std::io::Result<()> {
+    pub(crate) fn guard_exits() -> std::io::Result<()> {
         let job = Job::create_with_limit_info(ExtendedLimitInfo::new().limit_kill_on_job_close())?;
         job.assign_current_process()?;
         // Closing the job would end the command, too.

@@ -20,7 +20,8 @@ mod process;
 pub use about::ABOUT;
 pub use invariants::Invariants;
 pub use lines::{LINES, Line};
-pub use process::{CausalProcess, Delivered};
+pub(crate) use process::CausalProcess;
+pub use process::Delivered;
 
 use netsplit_common::about::{About, Bugs};
 use netsplit_common::picture::{LatestRequest, Picture};

@@ -258,7 +258,7 @@ impl CausalProcess {
         &self.disk.delivered
     }
     /// What it knows from the start.
-    pub fn settings(&self) -> &Settings {
+    pub(crate) fn settings(&self) -> &Settings {
         &self.settings
     }
     /// How many posts it holds back.

@@ -308,11 +308,11 @@ impl Branch {
         self.disk.recordings.iter().filter(|(_, recording)| !recording.open.is_empty())
     }
     /// What it knows from the start.
-    pub fn settings(&self) -> &Settings {
+    pub(crate) fn settings(&self) -> &Settings {
         &self.settings
     }
     /// Its ends of the channels.
-    pub fn channels(&self) -> &Channels<Body> {
+    pub(crate) fn channels(&self) -> &Channels<Body> {
         &self.disk.channels
     }
 }

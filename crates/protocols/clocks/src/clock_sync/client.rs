@@ -224,7 +224,7 @@ impl Client {
     }
 
     /// What it knows from the start.
-    pub fn settings(&self) -> &Settings {
+    pub(crate) fn settings(&self) -> &Settings {
         &self.settings
     }
     /// The clock that it shows.
@@ -236,7 +236,7 @@ impl Client {
         self.samples.front()
     }
     /// The question whose measurement the clock goes by.
-    pub fn goes_by(&self) -> Option<u64> {
+    pub(crate) fn goes_by(&self) -> Option<u64> {
         self.goes_by
     }
 }

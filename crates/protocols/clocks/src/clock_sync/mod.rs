@@ -27,7 +27,8 @@ pub use client::{Client, Sample};
 pub use invariants::Invariants;
 pub use lines::{LINES, Line};
 pub use server::Server;
-pub use soft::{Nanos, SoftClock};
+pub use soft::Nanos;
+pub(crate) use soft::SoftClock;
 
 use netsplit_common::about::{About, Bugs};
 use netsplit_common::impossible::within;

@@ -140,7 +140,7 @@ impl Server {
     }
 
     /// The clock that it shows.
-    pub fn clock(&self) -> &SoftClock {
+    pub(crate) fn clock(&self) -> &SoftClock {
         &self.clock
     }
 }

@@ -32,7 +32,7 @@ impl SoftClock {
     }
 
     /// Looks at it.
-    pub fn look(&mut self, machine: Time) -> Nanos {
+    pub(crate) fn look(&mut self, machine: Time) -> Nanos {
         *self = self.advanced(machine);
         self.shown
     }
@@ -45,7 +45,7 @@ impl SoftClock {
     }
 
     /// It should show this now. Returns whether it jumped there; otherwise it is ahead, and slows down.
-    pub fn correct(&mut self, time: Nanos, backwards: bool) -> bool {
+    pub(crate) fn correct(&mut self, time: Nanos, backwards: bool) -> bool {
         let jumps = time >= self.shown || !self.set || backwards;
         if jumps {
             (self.shown, self.ahead) = (time, 0);
@@ -57,7 +57,7 @@ impl SoftClock {
     }
 
     /// What it showed when it was last looked at.
-    pub fn shown(&self) -> Nanos {
+    pub(crate) fn shown(&self) -> Nanos {
         self.shown
     }
     /// How much it is ahead of what it should show.

@@ -86,7 +86,7 @@ pub enum Body {
 
 impl Body {
     /// The time at which it was said.
-    pub fn clock(&self) -> Clock {
+    pub(crate) fn clock(&self) -> Clock {
         match self {
             Body::Note { clock } | Body::Request { clock, .. } | Body::Ack { clock } => *clock,
         }

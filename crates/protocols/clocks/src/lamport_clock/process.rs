@@ -303,7 +303,7 @@ impl LamportProcess {
         &self.disk.delivered
     }
     /// How many requests wait for their turn.
-    pub fn queued(&self) -> usize {
+    pub(crate) fn queued(&self) -> usize {
         self.disk.queue.len()
     }
 }

@@ -16,9 +16,9 @@ mod node;
 mod picture;
 
 pub use about::ABOUT;
-pub use invariants::AnsweredWasAsked;
+pub(crate) use invariants::AnsweredWasAsked;
 pub use lines::{LINES, Line};
-pub use node::PingNode;
+pub(crate) use node::PingNode;
 
 use netsplit_common::about::{About, Bugs};
 use netsplit_common::impossible::long_enough;

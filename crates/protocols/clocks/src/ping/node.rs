@@ -163,7 +163,7 @@ impl PingNode {
     }
 
     /// The pending pings: for each operation, the neighbours that have not answered.
-    pub fn asked(&self) -> &Map<OpId, Set<NodeId>> {
+    pub(crate) fn asked(&self) -> &Map<OpId, Set<NodeId>> {
         &self.asked
     }
     /// How many pongs it has received.
@@ -171,12 +171,8 @@ impl PingNode {
         self.pongs
     }
     /// The sender and operation of the latest pong.
-    pub fn latest_pong(&self) -> Option<(NodeId, OpId)> {
+    pub(crate) fn latest_pong(&self) -> Option<(NodeId, OpId)> {
         self.latest_pong
-    }
-    /// The stored value of a key.
-    pub fn datum(&self, key: &str) -> Option<&Text> {
-        self.data.get(key)
     }
 }
 

@@ -25,8 +25,10 @@ mod sender;
 pub use about::ABOUT;
 pub use invariants::Invariants;
 pub use lines::{LINES, Line};
-pub use receiver::{Inbox, Receiver};
-pub use sender::{Outbox, Sender, Waiting};
+pub(crate) use receiver::Inbox;
+pub use receiver::Receiver;
+pub(crate) use sender::Outbox;
+pub use sender::{Sender, Waiting};
 
 use netsplit_common::about::{About, Bugs};
 use netsplit_common::picture::{LatestRequest, Picture};
@@ -192,12 +194,12 @@ pub struct Settings {
 
 impl Settings {
     /// Whether a rule is broken.
-    pub fn broken(&self, bug: Bug) -> bool {
+    pub(crate) fn broken(&self, bug: Bug) -> bool {
         self.bugs.on(bug as usize)
     }
     /// Who is at the other end from a sender: the first sender speaks to the first receiver, the second to the second, and
     /// so on, and round again if there are more senders.
-    pub fn receiver_of(&self, sender: NodeId) -> NodeId {
+    pub(crate) fn receiver_of(&self, sender: NodeId) -> NodeId {
         let place = self.senders.iter().position(|other| *other == sender).unwrap_or(0);
         self.receivers.get(place % self.receivers.len().max(1)).copied().unwrap_or(sender)
     }

@@ -196,19 +196,19 @@ impl Sender {
     }
 
     /// What is not acknowledged yet.
-    pub fn outbox(&self) -> &Outbox {
+    pub(crate) fn outbox(&self) -> &Outbox {
         &self.outbox
     }
     /// What it gave up when its timer last ran out.
-    pub fn given_up(&self) -> &[OpId] {
+    pub(crate) fn given_up(&self) -> &[OpId] {
         &self.given_up
     }
     /// How many parcels it has sent again.
-    pub fn repeated(&self) -> u64 {
+    pub(crate) fn repeated(&self) -> u64 {
         self.repeated
     }
     /// What it knows from the start.
-    pub fn settings(&self) -> &Settings {
+    pub(crate) fn settings(&self) -> &Settings {
         &self.settings
     }
 }

@@ -44,11 +44,11 @@ impl Vector {
         self.0.get(&process).copied().unwrap_or(0)
     }
     /// Counts an event of a process.
-    pub fn tick(&mut self, process: NodeId) {
+    pub(crate) fn tick(&mut self, process: NodeId) {
         *self.0.entry(process).or_default() += 1;
     }
     /// Takes the greater of each entry.
-    pub fn merge(&mut self, other: &Vector) {
+    pub(crate) fn merge(&mut self, other: &Vector) {
         for (&process, &count) in &other.0 {
             let entry = self.0.entry(process).or_default();
             *entry = count.max(*entry);
@@ -77,7 +77,7 @@ impl Vector {
 
 impl Order {
     /// The word for it.
-    pub fn word(self) -> &'static str {
+    pub(crate) fn word(self) -> &'static str {
         match self {
             Order::Before => "before",
             Order::After => "after",

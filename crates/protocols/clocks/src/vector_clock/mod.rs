@@ -21,7 +21,7 @@ pub use about::ABOUT;
 pub use clock::{Missing, Order, Vector};
 pub use invariants::Invariants;
 pub use lines::{LINES, Line};
-pub use process::VectorProcess;
+pub(crate) use process::VectorProcess;
 
 use netsplit_common::about::{About, Bugs};
 use netsplit_common::{Cast, Impossible};

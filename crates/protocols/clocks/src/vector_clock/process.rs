@@ -146,7 +146,7 @@ impl VectorProcess {
     }
 
     /// How this process thinks that an event with one vector stands to an event with another.
-    pub fn order(&self, first: &Vector, second: &Vector) -> Order {
+    pub(crate) fn order(&self, first: &Vector, second: &Vector) -> Order {
         let broken = self.is_broken(Bug::MissingIncomparable);
         first.compare(second, if broken { Missing::Incomparable } else { Missing::Zero })
     }

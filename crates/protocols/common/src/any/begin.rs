@@ -78,7 +78,7 @@ pub enum Obstacle {
 }
 
 /// Builds the processes of a protocol for the model checker.
-pub type BeginLocals = fn(Outset) -> Result<Box<dyn AnyLocals>, Obstacle>;
+pub(crate) type BeginLocals = fn(Outset) -> Result<Box<dyn AnyLocals>, Obstacle>;
 
 /// A protocol of the catalogue.
 pub struct AnyProtocol {

@@ -56,7 +56,7 @@ pub(super) fn last_requests<P: Protocol>(
 }
 
 /// The callback of [`AnyRecording::contents`](super::AnyRecording::contents).
-pub type SeeSent<'a> = dyn FnMut(Sent, Described<Content>, Option<Described<Content>>) + 'a;
+pub(crate) type SeeSent<'a> = dyn FnMut(Sent, Described<Content>, Option<Described<Content>>) + 'a;
 
 /// A sent message, and with a lie what the liar's process meant to send.
 type Read<M> = (Sent, M, Option<M>);

@@ -32,7 +32,7 @@ pub use phases::{
     first_value,
 };
 pub use pipeline::{Entries, Pipeline, PipelineArrow, Queue, Station};
-pub use ring::{ArcStyle, Ring, RingArc, RingArrow, RingKey, RingMember, RingSection, Tint};
+pub use ring::{ArcStyle, Ring, RingArrow, RingKey, RingMember, RingSection, Tint};
 pub use ruler::{Gauge, Interval, Lane, Ruler, Stamp};
 pub use snapshot::Snapshot;
 

@@ -183,7 +183,7 @@ impl Store {
     }
 
     /// All keys with their values, in the order of keys.
-    pub fn rows(&self) -> impl Iterator<Item = (&Text, &Text)> {
+    pub(crate) fn rows(&self) -> impl Iterator<Item = (&Text, &Text)> {
         self.0.rows().iter()
     }
 

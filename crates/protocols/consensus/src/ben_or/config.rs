@@ -81,7 +81,7 @@ impl Settings {
     }
 
     /// How many statements a process waits for in either phase: more may never come.
-    pub fn enough(&self) -> usize {
+    pub(crate) fn enough(&self) -> usize {
         self.processes.len() - self.faults
     }
     /// The processes other than this one.
@@ -93,12 +93,12 @@ impl Settings {
         if self.broken(Bug::DecidesAtF) { self.faults.max(1) } else { self.faults + 1 }
     }
     /// The bit that a process begins with.
-    pub fn input(&self, process: NodeId) -> Bit {
+    pub(crate) fn input(&self, process: NodeId) -> Bit {
         let before = self.processes.iter().take_while(|other| **other < process).count();
         self.config.inputs.get(before % self.config.inputs.len()).copied().unwrap_or(0)
     }
     /// Whether a rule is broken.
-    pub fn broken(&self, bug: Bug) -> bool {
+    pub(crate) fn broken(&self, bug: Bug) -> bool {
         self.bugs.on(bug as usize)
     }
 }

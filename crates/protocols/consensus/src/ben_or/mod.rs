@@ -30,7 +30,8 @@ pub use about::ABOUT;
 pub use config::{Bug, Config, Settings};
 pub use invariants::Invariants;
 pub use lines::{LINES, Line};
-pub use process::{Record, Said, Voter};
+pub(crate) use process::Voter;
+pub use process::{Record, Said};
 
 use netsplit_common::about::{About, Bugs};
 use netsplit_common::picture::{AddEvent, LatestRequest, Picture};

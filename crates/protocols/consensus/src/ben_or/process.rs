@@ -332,7 +332,7 @@ impl Voter {
     }
 
     /// What it knows from the start.
-    pub fn settings(&self) -> &Settings {
+    pub(crate) fn settings(&self) -> &Settings {
         &self.settings
     }
     /// The round that it is in; 0 before it begins.

@@ -109,15 +109,15 @@ impl Acceptor {
     }
 
     /// What it knows from the start.
-    pub fn settings(&self) -> &Settings {
+    pub(crate) fn settings(&self) -> &Settings {
         &self.settings
     }
     /// What it accepted, for each slot in the highest ballot that it voted in.
-    pub fn accepted(&self) -> &Slots<Vote> {
+    pub(crate) fn accepted(&self) -> &Slots<Vote> {
         &self.vows.accepted
     }
     /// The slot that it voted for last, since it started.
-    pub fn latest(&self) -> Option<Slot> {
+    pub(crate) fn latest(&self) -> Option<Slot> {
         self.latest
     }
 }

@@ -74,7 +74,7 @@ impl Settings {
     }
 
     /// How many acceptors are a majority.
-    pub fn majority(&self) -> usize {
+    pub(crate) fn majority(&self) -> usize {
         self.acceptors.len() / 2 + 1
     }
     /// The number of a leader, from 1.
@@ -82,7 +82,7 @@ impl Settings {
         self.leaders.iter().take_while(|other| **other < leader).count() as u16 + 1
     }
     /// Whether a rule is broken.
-    pub fn broken(&self, bug: Bug) -> bool {
+    pub(crate) fn broken(&self, bug: Bug) -> bool {
         self.bugs.on(bug as usize)
     }
 }

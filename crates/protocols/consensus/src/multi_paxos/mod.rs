@@ -28,13 +28,15 @@ mod replica;
 mod slots;
 
 pub use about::ABOUT;
-pub use acceptor::{Acceptor, Vows};
+pub use acceptor::Acceptor;
+pub(crate) use acceptor::Vows;
 pub use config::{Bug, Config, Settings};
 pub use invariants::Invariants;
-pub use leader::{LastRound, Leader, Mode};
+pub(crate) use leader::LastRound;
+pub use leader::{Leader, Mode};
 pub use lines::{LINES, Line};
 pub use replica::Replica;
-pub use slots::Slots;
+pub(crate) use slots::Slots;
 
 use netsplit_common::about::{About, Bugs};
 use netsplit_common::picture::AddEvent;
@@ -181,7 +183,7 @@ pub enum View<'a> {
 
 impl View<'_> {
     /// What it knows from the start.
-    pub fn settings(&self) -> &Settings {
+    pub(crate) fn settings(&self) -> &Settings {
         match self {
             View::Replica(replica) => replica.settings(),
             View::Leader(leader) => leader.settings(),

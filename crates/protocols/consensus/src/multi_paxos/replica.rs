@@ -176,7 +176,7 @@ impl Replica {
     }
 
     /// What it knows from the start.
-    pub fn settings(&self) -> &Settings {
+    pub(crate) fn settings(&self) -> &Settings {
         &self.settings
     }
     /// What is decided, as far as it knows.

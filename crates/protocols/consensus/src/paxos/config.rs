@@ -67,11 +67,11 @@ impl Settings {
     }
 
     /// Within this time a message counts as timely: four of them, and the three writes between, fit into a ballot's time.
-    pub fn bound(&self) -> Span {
+    pub(crate) fn bound(&self) -> Span {
         self.config.timeout.scale(1, 8)
     }
     /// How many servers are a majority.
-    pub fn majority(&self) -> usize {
+    pub(crate) fn majority(&self) -> usize {
         self.servers.len() / 2 + 1
     }
     /// How many servers are enough, in their own opinion.
@@ -83,7 +83,7 @@ impl Settings {
         self.servers.iter().copied().filter(move |server| *server != me)
     }
     /// Whether a rule is broken.
-    pub fn broken(&self, bug: Bug) -> bool {
+    pub(crate) fn broken(&self, bug: Bug) -> bool {
         self.bugs.on(bug as usize)
     }
 }

@@ -22,7 +22,7 @@ impl Tally {
         self.0.get(&ballot).into_iter().flatten().copied()
     }
     /// How many are known to have accepted in a ballot.
-    pub fn votes(&self, ballot: Ballot) -> usize {
+    pub(crate) fn votes(&self, ballot: Ballot) -> usize {
         self.0.get(&ballot).map_or(0, Set::len)
     }
 }

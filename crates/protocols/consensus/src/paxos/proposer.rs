@@ -102,7 +102,7 @@ impl Server {
     }
 
     /// The ballot it leads, if it leads one.
-    pub fn ballot(&self) -> Option<Ballot> {
+    pub(crate) fn ballot(&self) -> Option<Ballot> {
         match &self.phase {
             Phase::Preparing { ballot, .. } => Some(*ballot),
             Phase::Proposing(proposal) => Some(proposal.ballot),

@@ -153,13 +153,13 @@ impl Process<Paxos> for Server {
 
 impl Server {
     /// What it would like to be chosen: what its first client wants, or else its own name.
-    pub fn wish(&self) -> Value {
+    pub(crate) fn wish(&self) -> Value {
         let asked = self.open.first().map(|(_, value)| value.clone());
         asked.unwrap_or_else(|| self.own())
     }
 
     /// All that it or its clients would like to be chosen.
-    pub fn wishes(&self) -> impl Iterator<Item = Value> {
+    pub(crate) fn wishes(&self) -> impl Iterator<Item = Value> {
         self.open.iter().map(|(_, value)| value.clone()).chain([self.own()])
     }
     pub(super) fn own(&self) -> Value {
@@ -182,7 +182,7 @@ impl Server {
     }
 
     /// What it knows from the start.
-    pub fn settings(&self) -> &Settings {
+    pub(crate) fn settings(&self) -> &Settings {
         &self.settings
     }
     /// What it is doing as a proposer.

@@ -35,19 +35,19 @@ pub struct Client {
 
 impl Client {
     /// What it has asked for and not been told.
-    pub fn waiting(&self) -> Option<&(OpId, Arc<Op>)> {
+    pub(crate) fn waiting(&self) -> Option<&(OpId, Arc<Op>)> {
         self.queue.0.front()
     }
     /// What it was asked to do last, if that is not done.
-    pub fn latest(&self) -> Option<&(OpId, Arc<Op>)> {
+    pub(crate) fn latest(&self) -> Option<&(OpId, Arc<Op>)> {
         self.queue.0.back()
     }
     /// The operation whose outcome it believed last, and the outcome.
-    pub fn believed(&self) -> Option<&(OpId, Ret)> {
+    pub(crate) fn believed(&self) -> Option<&(OpId, Ret)> {
         self.believed.as_ref()
     }
     /// What it knows from the start.
-    pub fn settings(&self) -> &Settings {
+    pub(crate) fn settings(&self) -> &Settings {
         &self.settings
     }
 

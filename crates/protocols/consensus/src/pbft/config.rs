@@ -84,28 +84,28 @@ impl Settings {
 
     /// As many as can be waited for if f say nothing: n - f, which is 2f + 1 of 3f + 1. Any two have a correct replica
     /// in common if n > 3f.
-    pub fn quorum(&self) -> usize {
+    pub(crate) fn quorum(&self) -> usize {
         self.replicas.len() - self.f - usize::from(self.broken(Bug::QuorumTwoF) && self.f > 0)
     }
     /// How many commits make a number final.
-    pub fn commits(&self) -> usize {
+    pub(crate) fn commits(&self) -> usize {
         if self.broken(Bug::NoCommitPhase) { 1 } else { self.quorum() }
     }
     /// So many include one who does not lie.
-    pub fn one_is_honest(&self) -> usize {
+    pub(crate) fn one_is_honest(&self) -> usize {
         self.f + 1
     }
     /// The primary of a view: the replicas take turns.
-    pub fn primary(&self, view: ViewNumber) -> NodeId {
+    pub(crate) fn primary(&self, view: ViewNumber) -> NodeId {
         let turn = view % (self.replicas.len() as u64).max(1);
         self.replicas.get(turn as usize).copied().unwrap_or(NodeId(0))
     }
     /// How far a primary may be ahead of the last stable checkpoint.
-    pub fn window(&self) -> u64 {
+    pub(crate) fn window(&self) -> u64 {
         self.config.checkpoint.saturating_mul(2)
     }
     /// Whether a rule is broken.
-    pub fn broken(&self, bug: Bug) -> bool {
+    pub(crate) fn broken(&self, bug: Bug) -> bool {
         self.bugs.on(bug as usize)
     }
 }

@@ -49,9 +49,9 @@ pub use client::Client;
 pub use config::{Bug, Config, Settings};
 pub use invariants::Invariants;
 pub use lines::{LINES, Line};
+pub(crate) use messages::Prepared;
 pub use messages::{
-    Asked, Checkpoint, Committed, Digest, Msg, NewView, Phase, Prepared, Reply, Request, Stable, Status, ViewChange,
-    Vote,
+    Asked, Checkpoint, Committed, Digest, Msg, NewView, Phase, Reply, Request, Stable, Status, ViewChange, Vote,
 };
 pub use replica::{Disk, Executed, Replica, Slot};
 pub use signed::Signed;
@@ -120,7 +120,7 @@ pub enum View<'a> {
 
 impl View<'_> {
     /// What it knows from the start.
-    pub fn settings(&self) -> &Settings {
+    pub(crate) fn settings(&self) -> &Settings {
         match self {
             View::Replica(replica) => replica.settings(),
             View::Client(client) => client.settings(),

@@ -94,16 +94,12 @@ impl Replica {
         self.disk.executed
     }
     /// The digest of what came of that.
-    pub fn state_digest(&self) -> Digest {
+    pub(crate) fn state_digest(&self) -> Digest {
         Digest(digest(&self.disk.state))
     }
     /// The view it is in, or wants to be in.
     pub fn current_view(&self) -> ViewNumber {
         self.disk.view
-    }
-    /// Whether it waits for a view to begin.
-    pub fn is_changing(&self) -> bool {
-        self.disk.changing
     }
     /// The number of its last stable checkpoint.
     pub fn stable(&self) -> Seq {
@@ -114,7 +110,7 @@ impl Replica {
         self.disk.log.len()
     }
     /// What it knows from the start.
-    pub fn settings(&self) -> &Settings {
+    pub(crate) fn settings(&self) -> &Settings {
         &self.settings
     }
     pub(super) fn is_primary(&self, me: NodeId) -> bool {

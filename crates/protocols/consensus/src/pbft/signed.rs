@@ -19,7 +19,7 @@ impl<T> Signed<T> {
         Signed { by: cx.me, what }
     }
     /// Signed by a liar, in its own name.
-    pub fn by_liar(forger: &Forger, what: T) -> Signed<T> {
+    pub(crate) fn by_liar(forger: &Forger, what: T) -> Signed<T> {
         Signed { by: forger.me, what }
     }
     /// Who has said it.
@@ -27,7 +27,7 @@ impl<T> Signed<T> {
         self.by
     }
     /// A liar signs something else instead, if it was its own word.
-    pub fn alter(&mut self, forger: &mut Forger, alter: impl FnOnce(&mut T, &mut Forger)) {
+    pub(crate) fn alter(&mut self, forger: &mut Forger, alter: impl FnOnce(&mut T, &mut Forger)) {
         if self.by == forger.me {
             alter(&mut self.what, forger);
         }

@@ -70,7 +70,7 @@ impl Replica {
     }
 
     /// It doubles with every view change, without a cap: however slow the network is, some view lasts long enough.
-    pub fn timeout(&self) -> std::ops::Range<Span> {
+    pub(crate) fn timeout(&self) -> std::ops::Range<Span> {
         let most = if self.settings.broken(Bug::TimeoutCapped) { 2 } else { 63 };
         let span = self.settings.config.timeout.scale(1 << self.doublings.min(most), 1).min(Span::MAX);
         span..span + Span(1)

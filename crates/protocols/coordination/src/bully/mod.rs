@@ -23,7 +23,8 @@ mod picture;
 pub use about::ABOUT;
 pub use invariants::Invariants;
 pub use lines::{LINES, Line};
-pub use node::{BullyNode, Disk, State};
+pub(crate) use node::BullyNode;
+pub use node::{Disk, State};
 
 pub use netsplit_common::shared::election::Op;
 
@@ -167,15 +168,15 @@ pub struct Settings {
 
 impl Settings {
     /// Whether a rule is broken.
-    pub fn broken(&self, bug: Bug) -> bool {
+    pub(crate) fn broken(&self, bug: Bug) -> bool {
         self.bugs.on(bug as usize)
     }
     /// The nodes with higher numbers.
-    pub fn above(&self, me: NodeId) -> impl DoubleEndedIterator<Item = NodeId> + '_ {
+    pub(crate) fn above(&self, me: NodeId) -> impl DoubleEndedIterator<Item = NodeId> + '_ {
         self.nodes.iter().copied().filter(move |other| *other > me)
     }
     /// The nodes with lower numbers.
-    pub fn below(&self, me: NodeId) -> impl DoubleEndedIterator<Item = NodeId> + '_ {
+    pub(crate) fn below(&self, me: NodeId) -> impl DoubleEndedIterator<Item = NodeId> + '_ {
         self.nodes.iter().copied().filter(move |other| *other < me)
     }
 }

@@ -274,7 +274,7 @@ impl BullyNode {
         &self.state
     }
     /// Whether it leads.
-    pub fn leads(&self) -> bool {
+    pub(crate) fn leads(&self) -> bool {
         self.state == State::Leading
     }
     /// Who leads, as far as it knows.
@@ -286,7 +286,7 @@ impl BullyNode {
         }
     }
     /// What it knows from the start.
-    pub fn settings(&self) -> &Settings {
+    pub(crate) fn settings(&self) -> &Settings {
         &self.settings
     }
 }

@@ -363,14 +363,14 @@ impl Client {
     }
 
     /// The token of the lock that it holds, as far as it knows.
-    pub fn holds(&self) -> Option<Token> {
+    pub(crate) fn holds(&self) -> Option<Token> {
         match self.state {
             State::Holding { token, .. } => Some(token),
             State::Idle | State::Asking { .. } => None,
         }
     }
     /// Which of its timers ends the lease.
-    pub fn lease(&self) -> Option<Timer> {
+    pub(crate) fn lease(&self) -> Option<Timer> {
         match self.state {
             State::Holding { lease, .. } => Some(Timer::Lease(lease)),
             State::Idle | State::Asking { .. } => None,

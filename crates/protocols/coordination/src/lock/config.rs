@@ -85,30 +85,30 @@ impl Settings {
     }
 
     /// How many servers are enough.
-    pub fn majority(&self) -> usize {
+    pub(crate) fn majority(&self) -> usize {
         if self.broken(Bug::NoMajority) { 1 } else { self.servers.len() / 2 + 1 }
     }
     /// How long a client counts its lease, on its own clock: over before the servers' is, even if its clock is as slow
     /// and theirs as fast as can be.
-    pub fn short_lease(&self) -> Span {
+    pub(crate) fn short_lease(&self) -> Span {
         self.config.lease.scale(100 - self.config.drift, 100 + self.config.drift)
     }
     /// Whether a rule is broken.
-    pub fn broken(&self, bug: Bug) -> bool {
+    pub(crate) fn broken(&self, bug: Bug) -> bool {
         self.bugs.on(bug as usize)
     }
     fn place(&self, client: NodeId) -> u64 {
         self.clients.iter().position(|other| *other == client).unwrap_or(0) as u64
     }
     /// The next number that belongs to a client: each has its own, so that no two tokens are the same.
-    pub fn next_number(&self, client: NodeId, above: u64) -> u64 {
+    pub(crate) fn next_number(&self, client: NodeId, above: u64) -> u64 {
         let clients = self.clients.len().max(1) as u64;
         let wanted = (self.place(client) + 1) % clients;
         let next = above.saturating_add(1);
         next + (wanted + clients - next % clients) % clients
     }
     /// What a client is called.
-    pub fn name(&self, client: NodeId) -> String {
+    pub(crate) fn name(&self, client: NodeId) -> String {
         format!("c{}", self.place(client) + 1)
     }
 }

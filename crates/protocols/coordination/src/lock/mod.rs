@@ -32,7 +32,8 @@ pub use config::{Bug, Config, Settings};
 pub use invariants::Invariants;
 pub use lines::{LINES, Line};
 pub use resource::{Resource, Write};
-pub use server::{Server, ServerDisk};
+pub use server::Server;
+pub(crate) use server::ServerDisk;
 
 use netsplit_common::about::{About, Bugs};
 use netsplit_common::picture::{LatestRequest, Picture};

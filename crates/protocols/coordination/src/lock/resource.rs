@@ -115,7 +115,7 @@ impl Resource {
         &self.writes
     }
     /// How many writes it has refused.
-    pub fn rejected(&self) -> u64 {
+    pub(crate) fn rejected(&self) -> u64 {
         self.rejected
     }
 }

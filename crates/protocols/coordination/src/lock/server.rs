@@ -123,11 +123,11 @@ impl Server {
     }
 
     /// Who has the lease.
-    pub fn leased(&self) -> Option<Token> {
+    pub(crate) fn leased(&self) -> Option<Token> {
         self.disk.leased
     }
     /// What it knows from the start.
-    pub fn settings(&self) -> &Settings {
+    pub(crate) fn settings(&self) -> &Settings {
         &self.settings
     }
 }

@@ -82,7 +82,7 @@ impl Settings {
         self.ids.len() as u16
     }
     /// How long a message may take: its acknowledgement has to come in time.
-    pub fn bound(&self) -> Span {
+    pub(crate) fn bound(&self) -> Span {
         self.config.ack_timeout.scale(1, 2)
     }
     /// How long a node goes without the leader's token.
@@ -96,7 +96,7 @@ impl Settings {
         self.ids.get(node.index()).copied().unwrap_or(0)
     }
     /// Whether a rule is broken.
-    pub fn broken(&self, bug: Bug) -> bool {
+    pub(crate) fn broken(&self, bug: Bug) -> bool {
         self.bugs.on(bug as usize)
     }
 }

@@ -24,7 +24,8 @@ pub use about::ABOUT;
 pub use config::{Bug, Config, Order, Settings};
 pub use invariants::Invariants;
 pub use lines::{LINES, Line};
-pub use node::{Disk, RingNode, Token};
+pub(crate) use node::RingNode;
+pub use node::{Disk, Token};
 
 pub use netsplit_common::shared::election::Op;
 

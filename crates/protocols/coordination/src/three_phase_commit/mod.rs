@@ -216,15 +216,15 @@ pub struct Settings {
 
 impl Settings {
     /// Whether a rule is broken.
-    pub fn broken(&self, bug: Bug) -> bool {
+    pub(crate) fn broken(&self, bug: Bug) -> bool {
         self.bugs.on(bug as usize)
     }
     /// How long a participant waits for word.
-    pub fn silence(&self) -> Span {
+    pub(crate) fn silence(&self) -> Span {
         self.config.answer_timeout.scale(5, 2)
     }
     /// Within this time a message counts as timely.
-    pub fn bound(&self) -> Span {
+    pub(crate) fn bound(&self) -> Span {
         self.config.answer_timeout.scale(1, 4)
     }
 }

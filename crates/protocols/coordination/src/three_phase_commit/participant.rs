@@ -357,7 +357,7 @@ impl Participant {
     }
 
     /// The transactions it voted yes for, and whose outcome it does not know.
-    pub fn in_doubt(&self) -> &Map<Txn, Doubt> {
+    pub(crate) fn in_doubt(&self) -> &Map<Txn, Doubt> {
         &self.holdings.in_doubt
     }
     /// What was committed under a key.
@@ -365,15 +365,15 @@ impl Participant {
         self.holdings.value(key)
     }
     /// The longest that it has been in doubt, when its clock says `now`.
-    pub fn window(&self, now: Time) -> Span {
+    pub(crate) fn window(&self, now: Time) -> Span {
         self.holdings.window(now)
     }
     /// The last transaction whose end it knows, and how it ended.
-    pub fn last(&self) -> Option<(Txn, Outcome)> {
+    pub(crate) fn last(&self) -> Option<(Txn, Outcome)> {
         log::last(&self.log)
     }
     /// What it knows from the start.
-    pub fn settings(&self) -> &Settings {
+    pub(crate) fn settings(&self) -> &Settings {
         &self.settings
     }
 }

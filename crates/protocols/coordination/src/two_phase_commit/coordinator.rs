@@ -259,7 +259,7 @@ impl Coordinator {
     }
 
     /// What it knows from the start.
-    pub fn settings(&self) -> &Settings {
+    pub(crate) fn settings(&self) -> &Settings {
         &self.settings
     }
     /// Its transactions that are not over, and how far they are.
@@ -278,7 +278,7 @@ fn telling(outcome: Outcome, settings: &Settings) -> Phase {
 
 impl Timer {
     /// The transaction it is about.
-    pub fn txn(self) -> Txn {
+    pub(crate) fn txn(self) -> Txn {
         match self {
             Timer::Votes(txn) | Timer::Acks(txn) | Timer::Decision(txn) => txn,
         }

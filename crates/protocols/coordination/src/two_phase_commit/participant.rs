@@ -231,19 +231,19 @@ impl Participant {
     }
 
     /// What it knows from the start.
-    pub fn settings(&self) -> &Settings {
+    pub(crate) fn settings(&self) -> &Settings {
         &self.settings
     }
     /// The transactions it voted yes for, and whose outcome it does not know.
-    pub fn in_doubt(&self) -> &Map<Txn, Doubt> {
+    pub(crate) fn in_doubt(&self) -> &Map<Txn, Doubt> {
         &self.holdings.in_doubt
     }
     /// The longest that it has been in doubt, when its clock says `now`.
-    pub fn window(&self, now: Time) -> Span {
+    pub(crate) fn window(&self, now: Time) -> Span {
         self.holdings.window(now)
     }
     /// Whether it has waited for a decision in vain.
-    pub fn blocked(&self) -> bool {
+    pub(crate) fn blocked(&self) -> bool {
         self.holdings.in_doubt.values().any(|doubt| doubt.blocked)
     }
     /// What was committed under a key.

@@ -26,7 +26,8 @@ mod picture;
 pub use about::ABOUT;
 pub use invariants::Invariants;
 pub use lines::{LINES, Line};
-pub use node::{Disk, FailureDetector, Peer};
+pub(crate) use node::FailureDetector;
+pub use node::{Disk, Peer};
 pub use patience::{Arrivals, phi_thousandths};
 
 use netsplit_common::about::{About, Bugs};
@@ -204,7 +205,7 @@ pub struct Settings {
 
 impl Settings {
     /// Whether a rule is broken.
-    pub fn broken(&self, bug: Bug) -> bool {
+    pub(crate) fn broken(&self, bug: Bug) -> bool {
         self.bugs.on(bug as usize)
     }
 }

@@ -164,7 +164,7 @@ impl FailureDetector {
         &self.peers
     }
     /// What it knows from the start.
-    pub fn settings(&self) -> &Settings {
+    pub(crate) fn settings(&self) -> &Settings {
         &self.settings
     }
 }

@@ -48,7 +48,7 @@ impl Arrivals {
     }
 
     /// How near a silence up to now comes to being too long: in thousandths, up to a thousand.
-    pub fn suspicion(&self, now: Time, config: &Config) -> u64 {
+    pub(crate) fn suspicion(&self, now: Time, config: &Config) -> u64 {
         let silence = now.since(self.latest);
         let (part, whole) = match config.method {
             Method::Timeout => (silence.0, config.timeout.0),

@@ -24,7 +24,7 @@ mod node;
 pub use about::ABOUT;
 pub use invariants::Invariants;
 pub use lines::{LINES, Line};
-pub use node::GossipNode;
+pub(crate) use node::GossipNode;
 
 use netsplit_common::about::{About, Bugs};
 use netsplit_common::impossible::long_enough;
@@ -203,7 +203,7 @@ pub struct Settings {
 
 impl Settings {
     /// Whether a rule is broken.
-    pub fn broken(&self, bug: Bug) -> bool {
+    pub(crate) fn broken(&self, bug: Bug) -> bool {
         self.bugs.on(bug as usize)
     }
 }

@@ -199,11 +199,11 @@ impl GossipNode {
         &self.known
     }
     /// What it passes on, with its age.
-    pub fn spreads(&self) -> &Map<Text, Age> {
+    pub(crate) fn spreads(&self) -> &Map<Text, Age> {
         &self.spreads
     }
     /// What it knows from the start.
-    pub fn settings(&self) -> &Settings {
+    pub(crate) fn settings(&self) -> &Settings {
         &self.settings
     }
 }

@@ -18,7 +18,7 @@ pub enum Breaker {
 
 impl Breaker {
     /// Whether a request may pass.
-    pub fn lets_through(&self) -> bool {
+    pub(crate) fn lets_through(&self) -> bool {
         matches!(self, Breaker::Closed(_) | Breaker::HalfOpen(None))
     }
     /// An attempt passes.

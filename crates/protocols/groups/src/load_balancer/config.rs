@@ -100,11 +100,11 @@ impl Settings {
     }
 
     /// Whether a rule is broken.
-    pub fn broken(&self, bug: Bug) -> bool {
+    pub(crate) fn broken(&self, bug: Bug) -> bool {
         self.bugs.on(bug as usize)
     }
     /// The balancer of a client: if there are several, they share the clients.
-    pub fn balancer(&self, client: NodeId) -> Option<NodeId> {
+    pub(crate) fn balancer(&self, client: NodeId) -> Option<NodeId> {
         self.balancers.get(client.index() % self.balancers.len().max(1)).copied()
     }
     /// How long a client waits: for every attempt that there may be, and for the messages in between.
@@ -133,7 +133,7 @@ impl Settings {
         u64::from(self.config.speeds.get(self.place(server)).copied().unwrap_or(100))
     }
     /// What a server is called.
-    pub fn name(&self, server: NodeId) -> String {
+    pub(crate) fn name(&self, server: NodeId) -> String {
         format!("s{}", self.place(server) + 1)
     }
     fn place(&self, server: NodeId) -> usize {

@@ -317,7 +317,7 @@ impl Member {
     }
 
     /// For how many periods a suspicion can be refuted.
-    pub fn time_to_refute(&self) -> u32 {
+    pub(crate) fn time_to_refute(&self) -> u32 {
         self.settings.time_to_refute(self.table.len())
     }
 
@@ -450,7 +450,7 @@ impl Member {
         &self.table
     }
     /// Whether it belongs to the group, by its own account.
-    pub fn phase(&self) -> Phase {
+    pub(crate) fn phase(&self) -> Phase {
         self.phase
     }
     /// Whether it is a member and not about to leave.
@@ -458,7 +458,7 @@ impl Member {
         self.phase == Phase::Active
     }
     /// What it knows from the start.
-    pub fn settings(&self) -> &Settings {
+    pub(crate) fn settings(&self) -> &Settings {
         &self.settings
     }
     /// The members as it sees them.

@@ -32,7 +32,8 @@ pub use about::ABOUT;
 pub use invariants::Invariants;
 pub use lines::{LINES, Line};
 pub use member::{Member, Phase};
-pub use record::{Incarnation, Record, Records, Status, Table};
+pub(crate) use record::Incarnation;
+pub use record::{Record, Records, Status, Table};
 
 use netsplit_common::about::{About, Bugs};
 use netsplit_common::impossible::long_enough;
@@ -308,20 +309,20 @@ const KEY: u64 = 2002;
 
 impl Settings {
     /// Whether a rule is broken.
-    pub fn broken(&self, bug: Bug) -> bool {
+    pub(crate) fn broken(&self, bug: Bug) -> bool {
         self.bugs.on(bug as usize)
     }
     /// Whether a node has a wrong key.
-    pub fn intruder(&self, node: NodeId) -> bool {
+    pub(crate) fn intruder(&self, node: NodeId) -> bool {
         node.0 >= self.nodes.saturating_sub(self.config.intruders)
     }
     /// For how many periods a suspicion can be refuted in a group of this size: as news takes longer to be everywhere, so
     /// does a refutation.
-    pub fn time_to_refute(&self, members: usize) -> u32 {
+    pub(crate) fn time_to_refute(&self, members: usize) -> u32 {
         self.config.suspicion.saturating_mul((members / 2).max(2).ilog2())
     }
     /// The members from the start.
-    pub fn founders(&self) -> impl Iterator<Item = NodeId> {
+    pub(crate) fn founders(&self) -> impl Iterator<Item = NodeId> {
         (0..self.config.founders.min(self.nodes)).map(NodeId)
     }
 }

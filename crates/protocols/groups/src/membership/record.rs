@@ -40,7 +40,7 @@ impl Record {
         matches!(self.status, Status::Active | Status::Suspect)
     }
     /// The same incarnation in another state.
-    pub fn but(self, status: Status) -> Record {
+    pub(crate) fn but(self, status: Status) -> Record {
         Record { status, ..self }
     }
 }
@@ -85,19 +85,19 @@ impl Records {
         self.place(node).ok().map(|at| record_of(self.rows[at]))
     }
     /// Whether there is one.
-    pub fn knows(&self, node: NodeId) -> bool {
+    pub(crate) fn knows(&self, node: NodeId) -> bool {
         self.place(node).is_ok()
     }
     /// Whether a node belongs to the group.
-    pub fn has_member(&self, node: NodeId) -> bool {
+    pub(crate) fn has_member(&self, node: NodeId) -> bool {
         self.get(node).is_some_and(Record::is_member)
     }
     /// Those who failed, in order.
-    pub fn failed(&self) -> &[NodeId] {
+    pub(crate) fn failed(&self) -> &[NodeId] {
         &self.failed
     }
     /// How many are suspected.
-    pub fn suspects(&self) -> usize {
+    pub(crate) fn suspects(&self) -> usize {
         self.suspects
     }
     /// How many records there are.

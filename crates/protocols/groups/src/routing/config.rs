@@ -104,11 +104,11 @@ pub struct Settings {
 
 impl Settings {
     /// Whether a rule is broken.
-    pub fn broken(&self, bug: Bug) -> bool {
+    pub(crate) fn broken(&self, bug: Bug) -> bool {
         self.bugs.on(bug as usize)
     }
     /// The distance from which on there is no route. Link state needs no such limit.
-    pub fn infinity(&self) -> Distance {
+    pub(crate) fn infinity(&self) -> Distance {
         match self.config.mode {
             Mode::DistanceVector if !self.broken(Bug::NoInfinity) => self.config.infinity,
             _ => Distance::MAX,

@@ -32,8 +32,9 @@ pub use config::{Bug, Config, Mode, Settings, SplitHorizon};
 pub use invariants::Invariants;
 pub use lines::{LINES, Line};
 pub use link_state::{Advertisement, Held, Neighbour};
-pub use paths::{Distance, Route, Table};
-pub use router::Router;
+pub use paths::Table;
+pub(crate) use paths::{Distance, Route};
+pub(crate) use router::Router;
 
 use netsplit_common::about::{About, Bugs};
 use netsplit_common::{Arrows, Cast, Impossible};

@@ -177,7 +177,7 @@ impl Router {
         self.route(to).map(|route| route.distance)
     }
     /// The neighbour to whom it would send a packet.
-    pub fn next(&self, to: NodeId) -> Option<NodeId> {
+    pub(crate) fn next(&self, to: NodeId) -> Option<NodeId> {
         self.route(to).map(|route| route.next)
     }
     /// The latest advertisement of each router.
@@ -185,7 +185,7 @@ impl Router {
         &self.database
     }
     /// What it knows from the start.
-    pub fn settings(&self) -> &Settings {
+    pub(crate) fn settings(&self) -> &Settings {
         &self.settings
     }
 }

@@ -118,12 +118,12 @@ impl Config {
     }
 
     /// Whether an operation is a read that bypasses the log.
-    pub fn is_query(&self, op: &Op) -> bool {
+    pub(crate) fn is_query(&self, op: &Op) -> bool {
         self.reads != Reads::Log && matches!(op, Op::Get { .. })
     }
 
     /// Whether a new leader opens its term with a no-op.
-    pub fn opens_with_noop(&self) -> bool {
+    pub(crate) fn opens_with_noop(&self) -> bool {
         self.noop_on_election || matches!(self.reads, Reads::ReadIndex | Reads::Lease)
     }
 
@@ -203,16 +203,16 @@ impl Settings {
     }
 
     /// The range from which election timeouts are drawn.
-    pub fn election_timeout(&self) -> Range<Span> {
+    pub(crate) fn election_timeout(&self) -> Range<Span> {
         let (shortest, longest) = self.config.election_timeout;
         shortest..longest
     }
     /// Whether a rule is broken.
-    pub fn broken(&self, bug: Bug) -> bool {
+    pub(crate) fn broken(&self, bug: Bug) -> bool {
         self.bugs.on(bug as usize)
     }
     /// The display name of a server, such as `n1`.
-    pub fn name(&self, server: NodeId) -> String {
+    pub(crate) fn name(&self, server: NodeId) -> String {
         let place = self.servers.iter().position(|other| *other == server);
         place.map_or_else(|| format!("node {}", server.0), |place| format!("n{}", place + 1))
     }

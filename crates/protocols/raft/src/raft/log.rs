@@ -154,7 +154,7 @@ impl Log {
     }
     /// The highest index up to which this log can match one that has an entry of `term` at `index`. Terms never
     /// decrease along a log, so entries of later terms cannot match.
-    pub fn may_agree_up_to(&self, index: Index, term: Term) -> Index {
+    pub(crate) fn may_agree_up_to(&self, index: Index, term: Term) -> Index {
         let upto = usize::try_from(index.saturating_sub(self.base.index)).unwrap_or(usize::MAX);
         let entries = &self.entries[..upto.min(self.entries.len())];
         index.min(self.base.index + entries.partition_point(|entry| entry.term <= term) as Index)
@@ -168,14 +168,14 @@ impl Log {
         self.entries.truncate(self.position(index).unwrap_or(0));
     }
     /// Deletes the entry at an index and all that come before it.
-    pub fn drop_up_to(&mut self, index: Index) {
+    pub(crate) fn drop_up_to(&mut self, index: Index) {
         if let (Some(term), Some(position)) = (self.term_at(index), self.position(index)) {
             self.entries.forget_first(position + 1);
             self.base = Added(Base { index, term });
         }
     }
     /// Whether two logs are equal, in constant time.
-    pub fn is_same(&self, other: &Log) -> bool {
+    pub(crate) fn is_same(&self, other: &Log) -> bool {
         self.base == other.base && self.entries.is_same(&other.entries)
     }
     /// The digest of the log up to and including an index: two logs agree that far exactly if their digests do. `None`

@@ -63,7 +63,7 @@ impl StateMachine {
         self.store.get(key)
     }
     /// What the store answers to a read.
-    pub fn query(&self, op: &Op) -> Ret {
+    pub(crate) fn query(&self, op: &Op) -> Ret {
         match op {
             Op::Get { key } => self.get(key).map_or(Ret::Absent, |value| Ret::Value(value.clone())),
             // Only `Get` bypasses the log. Writes and `Keys` are always log entries.

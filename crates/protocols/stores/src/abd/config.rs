@@ -60,11 +60,11 @@ impl Settings {
     }
 
     /// How many servers are a majority: any two share one.
-    pub fn majority(&self) -> usize {
+    pub(crate) fn majority(&self) -> usize {
         self.servers.len() / 2 + 1
     }
     /// How many answers end a phase.
-    pub fn enough(&self) -> usize {
+    pub(crate) fn enough(&self) -> usize {
         let all = self.servers.len();
         match () {
             () if self.broken(Bug::WaitsForAll) => all,
@@ -81,7 +81,7 @@ impl Settings {
         }
     }
     /// Whether a rule is broken.
-    pub fn broken(&self, bug: Bug) -> bool {
+    pub(crate) fn broken(&self, bug: Bug) -> bool {
         self.bugs.on(bug as usize)
     }
 }

@@ -29,11 +29,12 @@ mod reasons;
 mod server;
 
 pub use about::ABOUT;
-pub use client::{Client, ClientDisk, Ended, Kind, Phase, Work};
+pub use client::{Client, Ended, Kind, Phase, Work};
 pub use config::{Bug, Config, Settings};
 pub use invariants::Invariants;
 pub use lines::{LINES, Line};
-pub use server::{Server, ServerDisk};
+pub use server::Server;
+pub(crate) use server::ServerDisk;
 
 pub use netsplit_common::shared::kv::{Op, Ret, Text};
 

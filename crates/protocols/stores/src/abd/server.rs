@@ -97,11 +97,7 @@ impl Server {
         self.disk.registers.get(key).cloned().unwrap_or_default()
     }
     /// All that it has.
-    pub fn registers(&self) -> &Map<Text, Register> {
+    pub(crate) fn registers(&self) -> &Map<Text, Register> {
         &self.disk.registers
-    }
-    /// What it knows from the start.
-    pub fn settings(&self) -> &Settings {
-        &self.settings
     }
 }

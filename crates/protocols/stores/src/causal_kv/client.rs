@@ -143,7 +143,7 @@ impl Client {
         self.queue.iter()
     }
     /// The operation that ended last.
-    pub fn ended(&self) -> Option<&Ended> {
+    pub(crate) fn ended(&self) -> Option<&Ended> {
         self.ended.as_ref()
     }
     /// What its next write depends on.
@@ -151,7 +151,7 @@ impl Client {
         &self.context
     }
     /// What it knows from the start.
-    pub fn settings(&self) -> &Settings {
+    pub(crate) fn settings(&self) -> &Settings {
         &self.settings
     }
 }

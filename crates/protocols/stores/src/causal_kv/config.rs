@@ -67,7 +67,7 @@ impl Settings {
         self.nodes.chunks(self.config.shards as usize)
     }
     /// The number of the site where somebody is; clients are dealt out in turn.
-    pub fn site(&self, who: NodeId) -> usize {
+    pub(crate) fn site(&self, who: NodeId) -> usize {
         match self.nodes.iter().position(|node| *node == who) {
             Some(at) => at / self.config.shards as usize,
             None => self.clients.iter().position(|client| *client == who).unwrap_or(0) % self.sites().len(),
@@ -79,11 +79,11 @@ impl Settings {
         nodes[(digest(key) % nodes.len() as u64) as usize]
     }
     /// The nodes that have a key, one at each site.
-    pub fn keepers(&self, key: &str) -> Vec<NodeId> {
+    pub(crate) fn keepers(&self, key: &str) -> Vec<NodeId> {
         (0..self.sites().len()).map(|site| self.keeper(key, site)).collect()
     }
     /// Whether a rule is broken.
-    pub fn broken(&self, bug: Bug) -> bool {
+    pub(crate) fn broken(&self, bug: Bug) -> bool {
         self.bugs.on(bug as usize)
     }
 }

@@ -27,7 +27,8 @@ pub use client::{Client, Ended};
 pub use config::{Bug, Config, Settings};
 pub use invariants::Invariants;
 pub use lines::{LINES, Line};
-pub use node::{NodeDisk, SiteNode};
+pub(crate) use node::NodeDisk;
+pub use node::SiteNode;
 
 pub use netsplit_common::shared::kv::{Op, Ret, Text};
 

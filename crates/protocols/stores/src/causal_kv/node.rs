@@ -296,7 +296,7 @@ impl SiteNode {
         self.disk.waiting.values().map(|writes| writes.len() as u64).sum()
     }
     /// What it knows from the start.
-    pub fn settings(&self) -> &Settings {
+    pub(crate) fn settings(&self) -> &Settings {
         &self.settings
     }
 }

@@ -67,11 +67,11 @@ impl Settings {
     }
 
     /// Whether a type is kept.
-    pub fn keeps(&self, kind: Type) -> bool {
+    pub(crate) fn keeps(&self, kind: Type) -> bool {
         self.config.types.contains(&kind)
     }
     /// Whether a rule is broken.
-    pub fn broken(&self, bug: Bug) -> bool {
+    pub(crate) fn broken(&self, bug: Bug) -> bool {
         self.bugs.on(bug as usize)
     }
 }

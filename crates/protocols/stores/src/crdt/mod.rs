@@ -27,8 +27,9 @@ pub use about::ABOUT;
 pub use config::{Bug, Config, Settings};
 pub use invariants::Invariants;
 pub use lines::{LINES, Line};
-pub use replica::{Did, Replica, ReplicaDisk};
-pub use types::{Dot, GCounter, Lattice, LwwRegister, OrSet, PnCounter, State, Type};
+pub use replica::{Did, Replica};
+pub(crate) use types::LwwRegister;
+pub use types::{Dot, GCounter, Lattice, OrSet, PnCounter, State, Type};
 
 use netsplit_common::about::{About, Bugs};
 use netsplit_common::picture::{LatestRequest, Picture};

@@ -226,20 +226,16 @@ impl Replica {
         }
     }
 
-    /// What is on its disk.
-    pub fn disk(&self) -> &ReplicaDisk {
-        &self.disk
-    }
     /// Its state.
     pub fn state(&self) -> &State {
         &self.disk.state
     }
     /// The update that it made last.
-    pub fn did(&self) -> Option<&Did> {
+    pub(crate) fn did(&self) -> Option<&Did> {
         self.did.as_ref()
     }
     /// What it knows from the start.
-    pub fn settings(&self) -> &Settings {
+    pub(crate) fn settings(&self) -> &Settings {
         &self.settings
     }
 }

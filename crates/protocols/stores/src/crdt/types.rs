@@ -116,7 +116,7 @@ pub struct OrSet {
 
 impl OrSet {
     /// The adds of an element that have not been removed.
-    pub fn seen(&self, element: &str) -> Vec<(Text, Dot)> {
+    pub(crate) fn seen(&self, element: &str) -> Vec<(Text, Dot)> {
         self.added.difference(&self.removed).filter(|(other, _)| &**other == element).cloned().collect()
     }
     /// The elements, in their order.

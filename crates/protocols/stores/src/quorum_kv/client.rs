@@ -377,15 +377,15 @@ impl Client {
         &self.work
     }
     /// Operations that wait for their turn.
-    pub fn waiting(&self) -> impl DoubleEndedIterator<Item = OpId> {
+    pub(crate) fn waiting(&self) -> impl DoubleEndedIterator<Item = OpId> {
         self.queue.iter().map(|(id, _)| *id)
     }
     /// The operation that ended last.
-    pub fn ended(&self) -> Option<&Ended> {
+    pub(crate) fn ended(&self) -> Option<&Ended> {
         self.ended.as_ref()
     }
     /// What it knows from the start.
-    pub fn settings(&self) -> &Settings {
+    pub(crate) fn settings(&self) -> &Settings {
         &self.settings
     }
 }

@@ -194,52 +194,52 @@ impl Settings {
     }
 
     /// The homes of a key, the primary first.
-    pub fn homes(&self, key: &Text) -> Vec<NodeId> {
+    pub(crate) fn homes(&self, key: &Text) -> Vec<NodeId> {
         self.circle.after(key, self.config.replicas as usize)
     }
     /// The nodes that come after the homes: they stand in for them.
-    pub fn stand_ins(&self, key: &Text) -> Vec<NodeId> {
+    pub(crate) fn stand_ins(&self, key: &Text) -> Vec<NodeId> {
         self.circle.after(key, self.nodes.len()).split_off(self.home_count())
     }
     /// How many homes each key has.
-    pub fn home_count(&self) -> usize {
+    pub(crate) fn home_count(&self) -> usize {
         self.nodes.len().min(self.config.replicas as usize)
     }
     /// How many homes a read waits for.
-    pub fn read_quorum(&self) -> usize {
+    pub(crate) fn read_quorum(&self) -> usize {
         let homes = self.home_count();
         self.config.read.of(homes)
     }
     /// How many homes a write waits for.
-    pub fn write_quorum(&self) -> usize {
+    pub(crate) fn write_quorum(&self) -> usize {
         let homes = self.home_count();
         self.config.write.of(homes)
     }
     /// Whether every read asks somebody who has the latest write that was answered.
-    pub fn quorums_meet(&self) -> bool {
+    pub(crate) fn quorums_meet(&self) -> bool {
         self.primary_decides() || self.read_quorum() + self.write_quorum() > self.home_count()
     }
     /// Whether all goes through the primary.
-    pub fn primary_decides(&self) -> bool {
+    pub(crate) fn primary_decides(&self) -> bool {
         self.config.order == Order::Primary
     }
     /// Whether the later stamp wins.
-    pub fn stamps_decide(&self) -> bool {
+    pub(crate) fn stamps_decide(&self) -> bool {
         self.config.order == Order::Timestamps || self.broken(Bug::LastWriteWins)
     }
     /// Puts what somebody else has of a key to what is here.
-    pub fn put_together(&self, here: &mut Siblings, other: &Siblings) {
+    pub(crate) fn put_together(&self, here: &mut Siblings, other: &Siblings) {
         here.merge(other);
         if self.stamps_decide() {
             here.keep_latest();
         }
     }
     /// Whether a rule is broken.
-    pub fn broken(&self, bug: Bug) -> bool {
+    pub(crate) fn broken(&self, bug: Bug) -> bool {
         self.bugs.on(bug as usize)
     }
     /// What a node is called.
-    pub fn name(&self, node: NodeId) -> String {
+    pub(crate) fn name(&self, node: NodeId) -> String {
         let place = self.nodes.iter().position(|other| *other == node);
         place.map_or_else(|| format!("node {}", node.0), |place| format!("n{}", place + 1))
     }

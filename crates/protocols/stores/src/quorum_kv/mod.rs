@@ -33,11 +33,13 @@ mod transaction;
 mod version;
 
 pub use about::ABOUT;
-pub use client::{Client, ClientDisk, Ended, How, Phase, Work};
+pub(crate) use client::ClientDisk;
+pub use client::{Client, Ended, How, Phase, Work};
 pub use config::{Bug, Config, Level, Order, Settings};
 pub use invariants::Invariants;
 pub use lines::{LINES, Line};
-pub use node::{NodeDisk, StoreNode};
+pub(crate) use node::NodeDisk;
+pub use node::StoreNode;
 pub use transaction::{Doubt, Record, Vote};
 pub use version::{Dot, Known, Siblings, Written};
 

@@ -164,7 +164,7 @@ impl StoreNode {
         self.disk.store.get(key).cloned().unwrap_or_default()
     }
     /// How many writes it holds for others.
-    pub fn hints(&self) -> u64 {
+    pub(crate) fn hints(&self) -> u64 {
         self.disk.hints.values().map(|held| held.len() as u64).sum()
     }
     /// What is on its disk.
@@ -176,7 +176,7 @@ impl StoreNode {
         &self.in_doubt
     }
     /// What it knows from the start.
-    pub fn settings(&self) -> &Settings {
+    pub(crate) fn settings(&self) -> &Settings {
         &self.settings
     }
 }

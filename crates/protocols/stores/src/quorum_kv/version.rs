@@ -106,13 +106,13 @@ impl Siblings {
     }
 
     /// Keeps only the version with the latest stamp.
-    pub fn keep_latest(&mut self) {
+    pub(crate) fn keep_latest(&mut self) {
         let latest = self.versions.iter().map(|(dot, written)| (written.stamp, *dot)).max();
         self.versions.retain(|dot, _| latest.is_some_and(|(_, last)| last == *dot));
     }
 
     /// The latest stamp.
-    pub fn stamp(&self) -> u64 {
+    pub(crate) fn stamp(&self) -> u64 {
         self.versions.values().map(|written| written.stamp).max().unwrap_or(0)
     }
     /// The values that are left, each once; deletes left out.
@@ -126,11 +126,11 @@ impl Siblings {
         values
     }
     /// The names of the versions.
-    pub fn dots(&self) -> Vec<Dot> {
+    pub(crate) fn dots(&self) -> Vec<Dot> {
         self.versions.keys().copied().collect()
     }
     /// Whether it is a delete and nothing else.
-    pub fn is_deleted(&self) -> bool {
+    pub(crate) fn is_deleted(&self) -> bool {
         self.versions.values().all(|written| written.value.is_none())
     }
 }

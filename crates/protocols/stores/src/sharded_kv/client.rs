@@ -121,7 +121,7 @@ impl Client {
         self.queue.iter().map(|(id, _)| *id)
     }
     /// The operation that ended last.
-    pub fn ended(&self) -> Option<&Ended> {
+    pub(crate) fn ended(&self) -> Option<&Ended> {
         self.ended.as_ref()
     }
 }

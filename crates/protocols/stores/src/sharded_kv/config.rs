@@ -85,11 +85,11 @@ impl Settings {
         &self.nodes[..self.nodes.len() - self.config.spares as usize]
     }
     /// Whether a rule is broken.
-    pub fn broken(&self, bug: Bug) -> bool {
+    pub(crate) fn broken(&self, bug: Bug) -> bool {
         self.bugs.on(bug as usize)
     }
     /// What a node is called.
-    pub fn name(&self, node: NodeId) -> String {
+    pub(crate) fn name(&self, node: NodeId) -> String {
         let place = self.nodes.iter().position(|other| *other == node);
         place.map_or_else(|| format!("node {}", node.0), |place| format!("n{}", place + 1))
     }

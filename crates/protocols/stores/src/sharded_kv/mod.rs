@@ -31,7 +31,8 @@ pub use client::{Client, Ended};
 pub use config::{Bug, Config, Settings};
 pub use invariants::Invariants;
 pub use lines::{LINES, Line};
-pub use node::{NodeDisk, StoreNode};
+pub(crate) use node::NodeDisk;
+pub use node::StoreNode;
 pub use ring::{Members, Ring};
 
 pub use netsplit_common::shared::kv::Text;

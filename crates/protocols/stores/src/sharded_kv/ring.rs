@@ -20,7 +20,7 @@ impl Members {
         Members(nodes.iter().map(|node| (*node, 1)).collect())
     }
     /// Whether a node is a member.
-    pub fn has(&self, node: NodeId) -> bool {
+    pub(crate) fn has(&self, node: NodeId) -> bool {
         self.0.get(&node).is_some_and(|count| count % 2 == 1)
     }
     /// All members, in ascending order.
@@ -33,7 +33,7 @@ impl Members {
         *count = count.saturating_add(1);
     }
     /// Takes over what the other knows better. Returns whether there was anything.
-    pub fn learn(&mut self, other: &Members) -> bool {
+    pub(crate) fn learn(&mut self, other: &Members) -> bool {
         let before = self.changes();
         for (node, theirs) in &other.0 {
             let mine = self.0.entry(*node).or_default();
@@ -42,7 +42,7 @@ impl Members {
         self.changes() != before
     }
     /// How many joins and leaves there have been.
-    pub fn changes(&self) -> u64 {
+    pub(crate) fn changes(&self) -> u64 {
         self.0.values().fold(0, |sum, count| sum.saturating_add(*count))
     }
 }
@@ -78,7 +78,7 @@ impl Ring {
     }
 
     /// The circle as it is drawn, with these keys on it; nothing if places do not follow from it.
-    pub fn drawn<'a>(&self, keys: impl Iterator<Item = &'a str>) -> Option<HashRing> {
+    pub(crate) fn drawn<'a>(&self, keys: impl Iterator<Item = &'a str>) -> Option<HashRing> {
         (!self.modulo).then(|| self.circle.drawn(keys))
     }
 

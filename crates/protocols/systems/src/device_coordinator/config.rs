@@ -79,14 +79,14 @@ impl Settings {
     }
 
     /// How many coordinators have to say the same to be believed: one of them does not lie.
-    pub fn voices(&self) -> usize {
+    pub(crate) fn voices(&self) -> usize {
         match self.config.core {
             Consensus::MultiPaxos | Consensus::Raft => 1,
             Consensus::Pbft => (self.coordinators.len() - 1) / 3 + 1,
         }
     }
     /// Whom a device asks in its so many-th turn: one after another, or all if one is not enough.
-    pub fn asked(&self, turn: u64) -> &[NodeId] {
+    pub(crate) fn asked(&self, turn: u64) -> &[NodeId] {
         let all = &self.coordinators[..];
         let at = (turn % all.len() as u64) as usize;
         if self.voices() > 1 { all } else { &all[at..=at] }
@@ -96,7 +96,7 @@ impl Settings {
         self.coordinators.iter().position(|other| *other == coordinator).map(|at| at as u16)
     }
     /// What a node is called.
-    pub fn name(&self, node: NodeId) -> String {
+    pub(crate) fn name(&self, node: NodeId) -> String {
         let device = self.devices.iter().position(|device| *device == node);
         match (self.number(node), device) {
             (Some(number), _) => format!("n{}", number + 1),
@@ -105,7 +105,7 @@ impl Settings {
         }
     }
     /// Whether a rule is broken.
-    pub fn broken(&self, bug: Bug) -> bool {
+    pub(crate) fn broken(&self, bug: Bug) -> bool {
         self.bugs.on(bug as usize)
     }
 }

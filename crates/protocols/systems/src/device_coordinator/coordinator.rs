@@ -247,19 +247,11 @@ impl Coordinator {
         self.disk.log.len() as Place
     }
     /// The order, as far as it knows it.
-    pub fn log(&self) -> &[Slot] {
+    pub(crate) fn log(&self) -> &[Slot] {
         &self.disk.log
     }
-    /// What the order so far has made of it all.
-    pub fn state(&self) -> &State {
-        &self.state
-    }
-    /// Whether it lacks places that its core has passed over.
-    pub fn lacks(&self) -> bool {
-        self.lacks
-    }
     /// What it knows from the start.
-    pub fn settings(&self) -> &Settings {
+    pub(crate) fn settings(&self) -> &Settings {
         &self.settings
     }
 }

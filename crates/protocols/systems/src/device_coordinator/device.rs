@@ -226,7 +226,7 @@ impl Device {
         self.disk.state.level(self.me)
     }
     /// What it knows from the start.
-    pub fn settings(&self) -> &Settings {
+    pub(crate) fn settings(&self) -> &Settings {
         &self.settings
     }
 }

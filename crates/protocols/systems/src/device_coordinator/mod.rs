@@ -33,9 +33,10 @@ mod state;
 
 pub use about::ABOUT;
 pub use config::{Bug, Config, Consensus, Settings};
-pub use consensus::{By, CoreMail, CoreTimer, Mail};
-pub use coordinator::{Coordinator, CoordinatorDisk};
-pub use device::{Deed, Device, DeviceDisk};
+pub use consensus::By;
+pub(crate) use consensus::{CoreMail, CoreTimer};
+pub use coordinator::Coordinator;
+pub use device::{Deed, Device};
 pub use invariants::Invariants;
 pub use lines::{LINES, Line};
 pub use op::{Named, Op, Ret, Slot};
@@ -99,7 +100,7 @@ pub enum View<'a> {
 
 impl View<'_> {
     /// What it knows from the start.
-    pub fn settings(&self) -> &Settings {
+    pub(crate) fn settings(&self) -> &Settings {
         match self {
             View::Coordinator(coordinator) => coordinator.settings(),
             View::Device(device) => device.settings(),

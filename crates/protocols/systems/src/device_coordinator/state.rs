@@ -54,7 +54,7 @@ impl State {
     }
 
     /// Whether the policy, as it is here, forbids an operation.
-    pub fn forbids(&self, op: &Op) -> bool {
+    pub(crate) fn forbids(&self, op: &Op) -> bool {
         let Some(limit) = self.limit else { return false };
         match op {
             Op::Set { level, .. } => *level > limit,
@@ -78,19 +78,19 @@ impl State {
     }
 
     /// The level of a device, if it is registered.
-    pub fn level(&self, device: NodeId) -> Option<u64> {
+    pub(crate) fn level(&self, device: NodeId) -> Option<u64> {
         self.levels.get(&device).copied()
     }
     /// The registered devices.
-    pub fn devices(&self) -> impl Iterator<Item = NodeId> + '_ {
+    pub(crate) fn devices(&self) -> impl Iterator<Item = NodeId> + '_ {
         self.levels.keys().copied()
     }
     /// The policy: the highest level that a device may be told to go to.
-    pub fn limit(&self) -> Option<u64> {
+    pub(crate) fn limit(&self) -> Option<u64> {
         self.limit
     }
     /// Whether an operation of that name has had its place.
-    pub fn knows(&self, name: OpId) -> bool {
+    pub(crate) fn knows(&self, name: OpId) -> bool {
         self.names.contains(&name)
     }
 }

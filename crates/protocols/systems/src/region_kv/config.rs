@@ -154,7 +154,7 @@ impl Settings {
     }
 
     /// Whether a rule is broken.
-    pub fn broken(&self, bug: Bug) -> bool {
+    pub(crate) fn broken(&self, bug: Bug) -> bool {
         self.bugs.on(bug as usize)
     }
 
@@ -164,45 +164,36 @@ impl Settings {
     }
 
     /// The store where a replica is.
-    pub fn store_of(&self, peer: Peer) -> NodeId {
+    pub(crate) fn store_of(&self, peer: Peer) -> NodeId {
         self.stores[peer.index() % self.stores.len()]
     }
     /// The store to ask next about a region when this one was of no help.
-    pub fn next_store(&self, region: &Region, after: NodeId) -> NodeId {
+    pub(crate) fn next_store(&self, region: &Region, after: NodeId) -> NodeId {
         let stores: Vec<NodeId> = region.peers.iter().map(|peer| self.store_of(*peer)).collect();
         next(&stores, after)
     }
     /// The driver to ask next.
-    pub fn next_driver(&self, after: NodeId) -> NodeId {
+    pub(crate) fn next_driver(&self, after: NodeId) -> NodeId {
         next(&self.drivers, after)
     }
     /// The replica of a generation at a store; nothing once there have been too many.
-    pub fn peer(&self, store: NodeId, generation: u64) -> Option<Peer> {
+    pub(crate) fn peer(&self, store: NodeId, generation: u64) -> Option<Peer> {
         let number = self.stores.binary_search(&store).ok()? as u64;
         u16::try_from(generation * self.stores.len() as u64 + number).ok().map(NodeId)
     }
     /// The replica at the same store that is as old as its region.
-    pub fn founder(&self, peer: Peer) -> Peer {
+    pub(crate) fn founder(&self, peer: Peer) -> Peer {
         NodeId(peer.0 % self.stores.len() as u16)
     }
     /// The generation of a replica: 0 if it is as old as its region.
-    pub fn generation(&self, peer: Peer) -> u64 {
+    pub(crate) fn generation(&self, peer: Peer) -> u64 {
         u64::from(peer.0) / self.stores.len() as u64
     }
     /// The site of a node.
-    pub fn site(&self, node: NodeId) -> u16 {
+    pub(crate) fn site(&self, node: NodeId) -> u16 {
         let place = |nodes: &[NodeId]| nodes.binary_search(&node).ok();
         let place = place(&self.stores).or_else(|| place(&self.drivers)).or_else(|| place(&self.clients));
         place.unwrap_or(0) as u16 % self.config.sites
-    }
-    /// What a node is called.
-    pub fn name(&self, node: NodeId) -> String {
-        for (prefix, nodes) in [("n", &self.stores), ("d", &self.drivers), ("c", &self.clients)] {
-            if let Ok(place) = nodes.binary_search(&node) {
-                return format!("{prefix}{}", place + 1);
-            }
-        }
-        format!("node {}", node.0)
     }
 
     /// How the replicas of a region run Raft: with leases, so that reads need no messages, and with snapshots.

@@ -91,7 +91,7 @@ pub enum Outcome {
 
 impl Outcome {
     /// What the transaction did, if it was one.
-    pub fn record(&self) -> Option<&Record> {
+    pub(crate) fn record(&self) -> Option<&Record> {
         match self {
             Outcome::Pairs(_) => None,
             Outcome::Done { record } | Outcome::Insufficient { record } | Outcome::Total { record, .. } => Some(record),
@@ -101,7 +101,7 @@ impl Outcome {
 
 impl Deal {
     /// The keys that it is about, each once, in the order in which it names them.
-    pub fn keys(&self) -> Vec<Text> {
+    pub(crate) fn keys(&self) -> Vec<Text> {
         let keys = match self {
             Deal::Scan { from, .. } => vec![from.clone()],
             Deal::Transfer { from, to: other, .. } | Deal::Withdraw { from, with: other, .. } => {

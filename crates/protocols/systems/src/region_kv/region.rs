@@ -31,15 +31,15 @@ pub struct Region {
 
 impl Region {
     /// Whether a key belongs to it.
-    pub fn covers(&self, key: &str) -> bool {
+    pub(crate) fn covers(&self, key: &str) -> bool {
         *self.start <= *key && self.end.as_ref().is_none_or(|end| *key < **end)
     }
     /// Whether it has keys in common with another.
-    pub fn overlaps(&self, other: &Region) -> bool {
+    pub(crate) fn overlaps(&self, other: &Region) -> bool {
         self.covers(&other.start) || other.covers(&self.start)
     }
     /// Whether another one begins where this one ends.
-    pub fn is_before(&self, other: &Region) -> bool {
+    pub(crate) fn is_before(&self, other: &Region) -> bool {
         self.end.as_ref() == Some(&other.start)
     }
 }
@@ -78,12 +78,12 @@ impl Routes {
         route.region.covers(key).then_some(route)
     }
     /// The same, to be changed.
-    pub fn find_mut(&mut self, key: &str) -> Option<&mut Route> {
+    pub(crate) fn find_mut(&mut self, key: &str) -> Option<&mut Route> {
         let start = self.find(key)?.region.start.clone();
         self.0.get_mut(&start).map(|route| &mut **route)
     }
     /// Somebody says where a region is. Returns whether that is news: newer regions take the place of all that they overlap.
-    pub fn learn(&mut self, route: Route) -> bool {
+    pub(crate) fn learn(&mut self, route: Route) -> bool {
         let age = |route: &Route| (route.region.version, route.region.configuration, route.term);
         if let Some(known) = self.0.get_mut(&route.region.start).filter(|known| known.region == route.region) {
             let news = known.term < route.term;
@@ -104,7 +104,7 @@ impl Routes {
         true
     }
     /// Forgets where a key is.
-    pub fn forget(&mut self, key: &str) {
+    pub(crate) fn forget(&mut self, key: &str) {
         if let Some(start) = self.find(key).map(|route| route.region.start.clone()) {
             self.0.remove(&start);
         }

@@ -84,14 +84,14 @@ impl Meter {
 
 impl Kept {
     /// A replica that is there from the beginning of its region.
-    pub fn founded(peer: Peer, state: State, settings: &Settings) -> Kept {
+    pub(crate) fn founded(peer: Peer, state: State, settings: &Settings) -> Kept {
         let members = Arc::new(Configuration::of(state.region.peers.clone()));
         let raft = Disk::founded(members.clone());
         Kept { peer, raft, settings: Derived(settings.raft(members)), state: Arc::new(state) }
     }
 
     /// A replica that is added, and knows nothing yet.
-    pub fn added(peer: Peer, region: Region, settings: &Settings) -> Kept {
+    pub(crate) fn added(peer: Peer, region: Region, settings: &Settings) -> Kept {
         let settings = Derived(settings.raft(Arc::new(Configuration::of(Vec::new()))));
         let mut state = State::new(region);
         state.applied = 0;
@@ -107,7 +107,7 @@ impl Kept {
     }
 
     /// Whether Raft has something on its disk that is not here yet.
-    pub fn is_behind(&self, replica: &Replica) -> bool {
+    pub(crate) fn is_behind(&self, replica: &Replica) -> bool {
         !self.raft.is_same(replica.server().disk())
     }
     /// What Raft has written comes onto the disk.
@@ -118,18 +118,18 @@ impl Kept {
 
 impl Replica {
     /// The Raft server.
-    pub fn server(&self) -> &Server {
+    pub(crate) fn server(&self) -> &Server {
         match self.raft.view() {
             Some(raft::View::Server(server)) => server,
             _ => unreachable!("a replica is a server, and runs"),
         }
     }
     /// Whether it leads its region.
-    pub fn leads(&self) -> bool {
+    pub(crate) fn leads(&self) -> bool {
         self.server().is_leader()
     }
     /// What a leader says while it sleeps: its term, and how far its log goes.
-    pub fn sign(&self) -> (Term, Index) {
+    pub(crate) fn sign(&self) -> (Term, Index) {
         (self.server().current_term(), self.server().commit_index())
     }
     /// How much there is in the region, and how much it is asked for.
@@ -143,7 +143,7 @@ impl Replica {
     }
 
     /// A timer has run out. Returns whether it sleeps, and that can wait.
-    pub fn sleeps_through(&mut self, timer: raft::Timer) -> bool {
+    pub(crate) fn sleeps_through(&mut self, timer: raft::Timer) -> bool {
         if self.asleep {
             self.due.insert(timer);
         }
@@ -151,7 +151,7 @@ impl Replica {
     }
 
     /// Its timers go on: what is to be armed anew.
-    pub fn wake(&mut self, settings: &Settings) -> impl Iterator<Item = (raft::Timer, Range<Span>)> + use<> {
+    pub(crate) fn wake(&mut self, settings: &Settings) -> impl Iterator<Item = (raft::Timer, Range<Span>)> + use<> {
         (self.asleep, self.quiet) = (false, 0);
         let (shortest, longest) = settings.config.election_timeout;
         std::mem::take(&mut self.due).into_iter().map(move |timer| match timer {

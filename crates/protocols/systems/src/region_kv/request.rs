@@ -100,7 +100,7 @@ pub enum Request {
 
 impl Request {
     /// The key that it is about.
-    pub fn key(&self) -> &Text {
+    pub(crate) fn key(&self) -> &Text {
         match self {
             Request::Run(op) => op.key(),
             Request::Scan { key, .. }
@@ -113,7 +113,7 @@ impl Request {
         }
     }
     /// Whether it changes nothing.
-    pub fn is_read(&self) -> bool {
+    pub(crate) fn is_read(&self) -> bool {
         matches!(self, Request::Run(kv::Op::Get { .. }) | Request::Scan { .. } | Request::Read { .. })
     }
 }

@@ -57,7 +57,7 @@ impl Row {
     }
 
     /// Locks it, if nobody else has: the latest version.
-    pub fn lock(&mut self, txn: Txn, primary: Text) -> Answer {
+    pub(crate) fn lock(&mut self, txn: Txn, primary: Text) -> Answer {
         match &self.lock {
             Some(lock) if lock.txn != txn => return Answer::Locked { txn: lock.txn, primary: lock.primary.clone() },
             Some(_) => {}
@@ -68,7 +68,7 @@ impl Row {
     }
 
     /// Locks it with a value, if nobody has written it since the transaction began.
-    pub fn prewrite(&mut self, txn: Txn, primary: Text, value: Text, locked: bool) -> Answer {
+    pub(crate) fn prewrite(&mut self, txn: Txn, primary: Text, value: Text, locked: bool) -> Answer {
         let newer = self.versions.last().is_some_and(|version| version.at > txn.start);
         match &self.lock {
             Some(lock) if lock.txn != txn => return Answer::Locked { txn: lock.txn, primary: lock.primary.clone() },
@@ -81,7 +81,7 @@ impl Row {
     }
 
     /// Takes off a transaction's lock. If it has committed, its value is a new version. Returns the lock, if there was one.
-    pub fn unlock(&mut self, txn: Txn, committed: Option<Timestamp>) -> Option<Lock> {
+    pub(crate) fn unlock(&mut self, txn: Txn, committed: Option<Timestamp>) -> Option<Lock> {
         let lock = self.lock.take_if(|lock| lock.txn == txn)?;
         if let (Some(at), Some(value)) = (committed, &lock.value) {
             self.versions.push(Version { at, written: txn.start, value: value.clone() });

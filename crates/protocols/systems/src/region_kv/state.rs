@@ -121,7 +121,7 @@ impl State {
     }
 
     /// The replicas are others from now on.
-    pub fn configure(&mut self, peers: Vec<NodeId>) {
+    pub(crate) fn configure(&mut self, peers: Vec<NodeId>) {
         self.region.peers = peers;
         self.region.configuration += 1;
     }
@@ -328,12 +328,12 @@ impl State {
     // --- For those who look at it
 
     /// How many keys it has.
-    pub fn keys(&self) -> u32 {
+    pub(crate) fn keys(&self) -> u32 {
         let only_rows = self.rows.rows().keys().filter(|key| self.pairs.get(key).is_none());
         (self.pairs.rows().len() + only_rows.count()) as u32
     }
     /// The key with as many before it as after.
-    pub fn middle(&self) -> Option<Text> {
+    pub(crate) fn middle(&self) -> Option<Text> {
         let mut keys: Vec<&Text> = self.pairs.rows().keys().chain(self.rows.rows().keys()).collect();
         keys.sort_unstable();
         keys.dedup();
@@ -344,15 +344,15 @@ impl State {
         self.pairs.get(key)
     }
     /// What transactions have written of a key.
-    pub fn row(&self, key: &str) -> Option<&Row> {
+    pub(crate) fn row(&self, key: &str) -> Option<&Row> {
         self.rows.get(key).map(|queued| &queued.row)
     }
     /// The last write of a client that is part of it.
-    pub fn answered(&self, client: NodeId) -> Option<OpId> {
+    pub(crate) fn answered(&self, client: NodeId) -> Option<OpId> {
         self.answers.get(&client).map(|(id, _)| *id)
     }
     /// The regions that are part of it, or were when it was cut off from another.
-    pub fn absorbed(&self) -> impl Iterator<Item = &RegionId> {
+    pub(crate) fn absorbed(&self) -> impl Iterator<Item = &RegionId> {
         self.absorbed.iter()
     }
 }

@@ -182,7 +182,7 @@ impl Store {
         self.disk.replicas.values().map(|kept| &**kept).zip(self.replicas.values().map(|replica| &**replica))
     }
     /// A replica.
-    pub fn replica(&self, region: RegionId) -> Option<(&Kept, &Replica)> {
+    pub(crate) fn replica(&self, region: RegionId) -> Option<(&Kept, &Replica)> {
         Some((self.disk.replicas.get(&region)?, self.replicas.get(&region)?))
     }
     /// How much the regions that it leads are asked for, per second.
@@ -194,7 +194,7 @@ impl Store {
             .sum()
     }
     /// What it knows from the start.
-    pub fn settings(&self) -> &Settings {
+    pub(crate) fn settings(&self) -> &Settings {
         &self.settings
     }
 

@@ -65,7 +65,7 @@ pub enum Phase {
 
 impl Phase {
     /// The rule that it follows.
-    pub fn line(self) -> Line {
+    pub(crate) fn line(self) -> Line {
         match self {
             Phase::Begin | Phase::Over => Line::GetStart,
             Phase::Read => Line::ReadAll,
@@ -106,7 +106,7 @@ impl Transaction {
     }
 
     /// What it needs for its phase.
-    pub fn wants(&self) -> Wanted {
+    pub(crate) fn wants(&self) -> Wanted {
         let txn = self.txn;
         let primary = self.primary();
         let requests = match self.phase {
@@ -160,7 +160,7 @@ impl Transaction {
     }
 
     /// Something that it wanted. Returns whether it can go on with this attempt.
-    pub fn take(&mut self, request: Option<&Request>, answer: Answer) -> bool {
+    pub(crate) fn take(&mut self, request: Option<&Request>, answer: Answer) -> bool {
         match (answer, request) {
             (Answer::Time(at), _) if self.phase == Phase::Begin => {
                 let session = if self.txn.session == 0 { at } else { self.txn.session };
@@ -175,7 +175,7 @@ impl Transaction {
     }
 
     /// Somebody else was quicker: it gives back what it has locked, and begins anew.
-    pub fn restart(&mut self) {
+    pub(crate) fn restart(&mut self) {
         self.phase = Phase::Restart;
         if !self.locks && self.writes.is_empty() {
             self.go_on(0);
@@ -183,7 +183,7 @@ impl Transaction {
     }
 
     /// It has all that it wanted: goes on to the next phase. Returns what came of it, once that is certain.
-    pub fn go_on(&mut self, funds: u32) -> Option<Outcome> {
+    pub(crate) fn go_on(&mut self, funds: u32) -> Option<Outcome> {
         let (phase, outcome) = match self.phase {
             Phase::Begin | Phase::Read if self.read.len() < self.deal.keys().len() => (Phase::Read, None),
             Phase::Begin | Phase::Read => match self.deal.settle(|key| self.amount(key, funds)) {

@@ -238,7 +238,7 @@ pub enum Table {
 
 impl Misread {
     /// Line and column of a mistake in a script.
-    pub fn place_in_script(&self) -> Option<(u32, u32)> {
+    pub(crate) fn place_in_script(&self) -> Option<(u32, u32)> {
         match self {
             Misread::Problem(Problem::Impossible(impossible)) => impossible.place,
             _ => None,

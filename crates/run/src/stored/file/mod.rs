@@ -2,7 +2,7 @@
 
 mod alter;
 pub mod document;
-pub mod misread;
+pub(crate) mod misread;
 mod new_lesson;
 mod pasted;
 mod print;

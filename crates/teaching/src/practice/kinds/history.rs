@@ -258,7 +258,7 @@ pub(super) mod by_definition {
         goes_on(&[], &Vec::from_iter(bars), precedes)
     }
 
-    pub fn is_linearizable(bars: &[Bar]) -> bool {
+    pub(crate) fn is_linearizable(bars: &[Bar]) -> bool {
         has_order(bars, &|first, second| first.end < second.begin)
     }
 

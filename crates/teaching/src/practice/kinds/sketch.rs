@@ -216,7 +216,7 @@ impl Sketch {
 #[cfg(test)]
 impl Sketch {
     /// Lamport's definition of happened-before.
-    pub fn precedes(&self, first: Position, second: Position) -> bool {
+    pub(crate) fn precedes(&self, first: Position, second: Position) -> bool {
         let is_later_here = |at: Position| at.node == first.node && at.step >= first.step;
         let leads_there = |message: &Message| {
             let arrival = Position { step: message.arrives.unwrap(), node: message.to };

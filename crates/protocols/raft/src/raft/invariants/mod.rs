@@ -85,7 +85,7 @@ impl Monitor<Raft> for Invariants {
 
 impl Invariants {
     /// The number of stale reads, in the read mode that allows them.
-    pub fn stale_reads(&self) -> u64 {
+    pub(crate) fn stale_reads(&self) -> u64 {
         self.promises.stale_reads
     }
 

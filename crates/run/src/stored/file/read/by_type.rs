@@ -10,7 +10,7 @@ use crate::problem::Problem;
 use crate::puzzle::WaitingMessage;
 use crate::session::Session;
 use crate::start::open_to_judge;
-use netsplit_protocols::{Impossible, words};
+use netsplit_protocols::Impossible;
 use netsplit_sim::{Bilingual, Intervention, MsgName, Planned, told};
 use netsplit_text::SharedSort;
 use std::ops::Range;
@@ -35,7 +35,7 @@ impl ByType {
     }
 
     fn bad<T>(&self, reason: Bilingual) -> Read<T> {
-        let wrong = Impossible::new("timeline", words("{en}", "{zh}")).with("zh", reason.zh).with("en", reason.en);
+        let wrong = Impossible::told("timeline", reason);
         Err(Bad { span: self.span.clone(), misread: Box::new(Misread::Problem(Problem::Impossible(wrong))) })
     }
 }

@@ -8,7 +8,7 @@ use crate::lesson::Bilingual;
 use crate::problem::Problem;
 use crate::puzzle::{Effect, Question};
 use crate::script::editable;
-use netsplit_protocols::{Impossible, words};
+use netsplit_protocols::Impossible;
 use netsplit_sim::{Localise, told};
 
 impl Reader<'_> {
@@ -110,5 +110,5 @@ fn replace_lines(script: &str, old: &str, new: &str) -> Result<String, Bilingual
 
 /// What is wrong with a puzzle.
 pub(super) fn problem(reason: Bilingual) -> Problem {
-    Problem::Impossible(Impossible::new("puzzle", words("{en}", "{zh}")).with("zh", reason.zh).with("en", reason.en))
+    Problem::Impossible(Impossible::told("puzzle", reason))
 }
