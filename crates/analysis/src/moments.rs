@@ -35,7 +35,7 @@ fn is_fault(session: &dyn Session, event: EventId) -> bool {
     let trace = session.trace();
     let Some(What::Fault(number)) = trace.event(event).map(|row| row.what) else { return false };
     let kind = trace.faults().get(number as usize).map(|fault| fault.kind);
-    kind.is_some_and(|kind| kind != InterventionKind::Invoke) && trace.switch_at(event).is_none()
+    kind.is_some_and(|kind| !matches!(kind, InterventionKind::Invoke | InterventionKind::Control))
 }
 
 fn leads(session: &dyn Session) -> bool {

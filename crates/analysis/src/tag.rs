@@ -2,7 +2,7 @@
 
 use netsplit_protocols::{Words, about::words};
 use netsplit_run::{Expectation, Scenario};
-use netsplit_sim::{Control, InterventionKind, Ratio};
+use netsplit_sim::{InterventionKind, Ratio};
 use netsplit_text::SharedSort;
 
 /// What a scenario is about.
@@ -47,8 +47,8 @@ impl Tag {
 
     /// What a scenario is about; there is always something.
     pub fn of(scenario: &Scenario) -> Vec<Tag> {
-        let faults = scenario.timeline.iter().filter(|planned| Control::of(&planned.what).is_none());
-        let mut tags: Vec<Tag> = faults.filter_map(|planned| Tag::of_kind(planned.what.kind())).collect();
+        let mut tags: Vec<Tag> =
+            scenario.timeline.iter().filter_map(|planned| Tag::of_kind(planned.what.kind())).collect();
         let link = &scenario.link;
         if [link.loss, link.duplicate, link.reorder].iter().any(|share| *share != Ratio::ZERO) {
             tags.push(Tag::BadNetwork);
@@ -72,7 +72,7 @@ impl Tag {
             Relink | Network | Drop | Duplicate | Delay => Some(Tag::BadNetwork),
             Pause | Resume | Clock | Disk => Some(Tag::Time),
             Damage | Silence | Equivocate | Replay | Corrupt | Deceive => Some(Tag::Byzantine),
-            Invoke | Fire | Deliver | Honest => None,
+            Invoke | Fire | Deliver | Honest | Control => None,
         }
     }
 }

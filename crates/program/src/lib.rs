@@ -72,7 +72,7 @@ pub use judge::{
 };
 pub use letter::label;
 pub use not_given::{Missing, advice_to_give};
-pub use own_invariant::split as name_and_condition;
+pub use own_invariant::name_and_condition;
 pub use own_request::{RequestForm, as_own};
 pub use processes::node::PRINTED;
 pub use protocol::{BEGIN_TIMER, WAKE_TIMER};

@@ -57,7 +57,7 @@ impl OwnInvariant {
     }
 
     fn read(when: When, entry: &str, nodes: u32) -> Result<OwnInvariant, Bilingual> {
-        let (name, text) = split(entry)?;
+        let (name, text) = name_and_condition(entry)?;
         let condition = condition(name, text, nodes)?;
         Ok(OwnInvariant { when, name: lasting(name), text: lasting(text), condition })
     }
@@ -79,7 +79,7 @@ fn lasting(text: &str) -> &'static str {
 ///
 /// # Errors
 /// It has no name.
-pub fn split(entry: &str) -> Result<(&str, &str), Bilingual> {
+pub fn name_and_condition(entry: &str) -> Result<(&str, &str), Bilingual> {
     match entry.split_once('=') {
         Some((name, text)) if is_name(name.trim()) && !text.starts_with('=') => Ok((name.trim(), text.trim())),
         _ => Err(told!(

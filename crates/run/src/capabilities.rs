@@ -2,7 +2,6 @@
 
 use crate::catalogue::SCRIPT;
 use crate::model::Scenario;
-use crate::program::held;
 use netsplit_program::PROGRAM;
 
 /// The protocol in the scenario of a real system's log. It is not in the catalogue, so no file or link can open it.
@@ -82,7 +81,9 @@ impl Capabilities {
         match scenario.protocol.as_str() {
             // A file can name this protocol and bring no script.
             SCRIPT if scenario.script().is_none() => OF_CATALOGUE,
-            PROGRAM if held::source(scenario).is_some() => Capabilities { can_edit_source: true, ..OF_PROGRAM },
+            PROGRAM if scenario.program().is_some_and(|it| it.source.is_some()) => {
+                Capabilities { can_edit_source: true, ..OF_PROGRAM }
+            }
             protocol => Capabilities::of_protocol(protocol),
         }
     }

@@ -20,7 +20,7 @@ pub struct Fault {
 }
 
 macro_rules! faults {
-    ($($row:ident = $key:literal, $name:expr, $icon:ident, $family:expr;)*) => {
+    ($($row:ident $(for $kind:ident)? = $key:literal, $name:expr, $icon:ident, $family:expr;)*) => {
         $(
             #[doc = concat!("The row of `", $key, "`.")]
             pub const $row: &Fault = &Fault { key: $key, name: $name, icon: FaultIcon::$icon, family: $family };
@@ -28,40 +28,45 @@ macro_rules! faults {
 
         /// All rows.
         pub static ALL: &[&Fault] = &[$($row),*];
+
+        /// The row of an intervention in a trace, which keeps only its kind.
+        pub fn of_kind(kind: InterventionKind) -> &'static Fault {
+            match kind { $($(InterventionKind::$kind => $row,)?)* }
+        }
     };
 }
 
 faults! {
-    CRASH = "crash", words("Crash", "崩溃"), Crash, Some(FaultKind::Crash);
-    RESTART = "restart", words("Restart", "重启"), Restart, None;
-    PAUSE = "pause", words("Pause", "暂停"), Pause, Some(FaultKind::Pause);
-    RESUME = "resume", words("Resume", "继续"), Play, None;
-    FIRE = "fire", words("Time out early", "提前超时"), Clock, Some(FaultKind::Fire);
-    CLOCK = "clock", words("Skew clock", "调偏时钟"), Skew, Some(FaultKind::Clock);
-    DISK = "disk", words("Slow disk", "减慢磁盘"), Disk, Some(FaultKind::Disk);
-    INVOKE = "invoke", words("Send a request", "发送请求"), Send, None;
-    CUT = "cut", words("Cut one way", "单向切断"), Cut, Some(FaultKind::Cut);
-    MEND = "mend", words("Mend one way", "单向修复"), Mend, None;
-    PARTITION = "partition", words("Partition", "网络分区"), Cut, Some(FaultKind::Part);
-    HEAL = "heal", words("Heal the network", "恢复网络"), Mend, None;
-    LINK = "link", words("Change one link", "改变一条链路"), Slow, Some(FaultKind::Slow);
-    NETWORK = "network", words("Change all links", "改变所有链路"), Lose, Some(FaultKind::Slow);
-    DROP = "drop", words("Drop", "丢弃"), Lose, Some(FaultKind::Lose);
-    DUPLICATE = "duplicate", words("Duplicate", "复制"), Duplicate, Some(FaultKind::Again);
-    DELIVER = "deliver", words("Deliver now", "立即送达"), Send, None;
-    DELAY = "delay", words("Delay", "延迟"), Slow, Some(FaultKind::Hold);
-    SILENCE = "silence", words("Lie: stay silent", "说谎：沉默"), Mask, Some(FaultKind::Lie);
-    EQUIVOCATE = "equivocate", words("Lie: tell some peers something else", "说谎：对不同节点说法不同"), Mask, Some(FaultKind::Lie);
-    REPLAY = "replay", words("Lie: repeat old messages", "说谎：重放旧消息"), Mask, Some(FaultKind::Lie);
-    CORRUPT = "corrupt", words("Lie: alter messages", "说谎：篡改消息"), Mask, Some(FaultKind::Lie);
-    DECEIVE = "deceive", words("Lie: deceive clients", "说谎：欺骗客户端"), Mask, Some(FaultKind::Lie);
-    HONEST = "honest", words("Be honest again", "恢复诚实"), Check, None;
-    WIPE = "wipe", words("Lose the disk", "丢失磁盘"), LoseDisk, Some(FaultKind::Wipe);
-    DAMAGE = "damage", words("Damage", "损坏"), Damage, None;
+    CRASH for Crash = "crash", words("Crash", "崩溃"), Crash, Some(FaultKind::Crash);
+    RESTART for Restart = "restart", words("Restart", "重启"), Restart, None;
+    PAUSE for Pause = "pause", words("Pause", "暂停"), Pause, Some(FaultKind::Pause);
+    RESUME for Resume = "resume", words("Resume", "继续"), Play, None;
+    FIRE for Fire = "fire", words("Time out early", "提前超时"), Clock, Some(FaultKind::Fire);
+    CLOCK for Clock = "clock", words("Skew clock", "调偏时钟"), Skew, Some(FaultKind::Clock);
+    DISK for Disk = "disk", words("Slow disk", "减慢磁盘"), Disk, Some(FaultKind::Disk);
+    INVOKE for Invoke = "invoke", words("Send a request", "发送请求"), Send, None;
+    CUT for Cut = "cut", words("Cut one way", "单向切断"), Cut, Some(FaultKind::Cut);
+    MEND for Mend = "mend", words("Mend one way", "单向修复"), Mend, None;
+    PARTITION for Partition = "partition", words("Partition", "网络分区"), Cut, Some(FaultKind::Part);
+    HEAL for Heal = "heal", words("Heal the network", "恢复网络"), Mend, None;
+    LINK for Relink = "link", words("Change one link", "改变一条链路"), Slow, Some(FaultKind::Slow);
+    NETWORK for Network = "network", words("Change all links", "改变所有链路"), Lose, Some(FaultKind::Slow);
+    DROP for Drop = "drop", words("Drop", "丢弃"), Lose, Some(FaultKind::Lose);
+    DUPLICATE for Duplicate = "duplicate", words("Duplicate", "复制"), Duplicate, Some(FaultKind::Again);
+    DELIVER for Deliver = "deliver", words("Deliver now", "立即送达"), Send, None;
+    DELAY for Delay = "delay", words("Delay", "延迟"), Slow, Some(FaultKind::Hold);
+    SILENCE for Silence = "silence", words("Lie: stay silent", "说谎：沉默"), Mask, Some(FaultKind::Lie);
+    EQUIVOCATE for Equivocate = "equivocate", words("Lie: tell some peers something else", "说谎：对不同节点说法不同"), Mask, Some(FaultKind::Lie);
+    REPLAY for Replay = "replay", words("Lie: repeat old messages", "说谎：重放旧消息"), Mask, Some(FaultKind::Lie);
+    CORRUPT for Corrupt = "corrupt", words("Lie: alter messages", "说谎：篡改消息"), Mask, Some(FaultKind::Lie);
+    DECEIVE for Deceive = "deceive", words("Lie: deceive clients", "说谎：欺骗客户端"), Mask, Some(FaultKind::Lie);
+    HONEST for Honest = "honest", words("Be honest again", "恢复诚实"), Check, None;
+    WIPE for Wipe = "wipe", words("Lose the disk", "丢失磁盘"), LoseDisk, Some(FaultKind::Wipe);
+    DAMAGE for Damage = "damage", words("Damage", "损坏"), Damage, None;
+    BY_HAND for Control = "by-hand", words("By hand", "手动"), Pause, None;
     // These stand for several interventions.
     CUT_BOTH = "cut-both", words("Cut both ways", "双向切断"), Cut, Some(FaultKind::Cut);
     MEND_BOTH = "mend-both", words("Mend both ways", "双向修复"), Mend, None;
-    BY_HAND = "by-hand", words("By hand", "手动"), Pause, None;
 }
 
 /// The families: their spelling in budgets, and their name in lists, which is the plural of their rows' name.
@@ -83,14 +88,7 @@ const FAMILIES: [(FaultKind, &str, Words); 13] = [
 
 /// The row of an intervention.
 pub fn of(what: &Intervention<Tree>) -> &'static Fault {
-    if matches!(what, Intervention::Control(_)) { BY_HAND } else { of_kind(what.kind()) }
-}
-
-/// The row of an intervention in a trace, which keeps only its kind.
-pub fn of_kind(kind: InterventionKind) -> &'static Fault {
-    let row = ALL[kind as usize];
-    debug_assert_eq!(row.key, kind.name(), "the rows are in the order of the kinds");
-    row
+    of_kind(what.kind())
 }
 
 /// What lists call the faults of a family.

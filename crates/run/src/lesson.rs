@@ -4,11 +4,8 @@ use crate::model::Scenario;
 use crate::puzzle::Puzzle;
 use crate::tree::Tree;
 use netsplit_protocols::picture::PictureKind;
-use netsplit_sim::{Intervention, NodeId, Span, Target, Time};
+use netsplit_sim::{Bilingual, Intervention, NodeId, Span, Target, Time};
 use std::ops::Range;
-
-/// A text of a lesson. Its Chinese is the English if nobody has translated it.
-pub type Bilingual = netsplit_sim::Bilingual;
 
 /// A lesson. Its conditions are [`Written`] in the file, and queries once they are read.
 #[derive(Clone, Debug)]

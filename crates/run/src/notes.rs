@@ -1,9 +1,10 @@
 //! The notes of a run as data (`docs/notes.md`). A note is a lesson's step without a question.
 
 use super::edits::Edit;
-use crate::lesson::{Bilingual, Step};
+use crate::lesson::Step;
 use crate::model::Scenario;
 use netsplit_sim::EventId;
+use netsplit_text::Bilingual;
 
 /// A run has at most so many notes.
 pub const MOST_NOTES: usize = 20;

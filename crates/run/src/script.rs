@@ -69,16 +69,17 @@ pub fn isolation(scenario: &Scenario) -> Option<Isolation> {
     Isolation::ALL.into_iter().rfind(|isolation| design.promises.contains(&isolation.name()))
 }
 
-/// All consistency models that a scenario's script promises, the strongest first. Those of an exam take their place.
+/// All consistency models that a scenario's script promises, the strongest first. Those of an exam take their place, but causal
+/// convergence stands beside any model, so it counts if either promises it.
 pub fn promised_models(scenario: &Scenario) -> Vec<Level> {
-    for design in exam::design(scenario).into_iter().chain(design(scenario)) {
-        let mut models = Level::ALL.to_vec();
-        models.retain(|level| design.promises.contains(&level.name()));
-        if !models.is_empty() {
-            return models;
-        }
-    }
-    Vec::new()
+    let designs: Vec<_> = exam::design(scenario).into_iter().chain(design(scenario)).collect();
+    let has = |design: &Design, level: Level| design.promises.contains(&level.name());
+    let decisive = designs.iter().find(|design| Level::USUAL.into_iter().any(|level| has(design, level)));
+    let is_promised = |level: &Level| match level {
+        Level::CausalConvergence => designs.iter().any(|design| has(design, *level)),
+        _ => decisive.is_some_and(|design| has(design, *level)),
+    };
+    Level::ALL.into_iter().filter(is_promised).collect()
 }
 
 /// What a script printed in an event, or a program wrote to its standard error. The cursor must be right after it.

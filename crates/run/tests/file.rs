@@ -28,6 +28,8 @@ fn every_form_is_understood() {
     let special = Link { latency: Latency::Constant(Span::millis(100)), ..scenario.link };
     assert_eq!(scenario.special, [(NodeId(0), NodeId(1), special)]);
     let mut names: Vec<_> = scenario.timeline.iter().map(|planned| planned.what.name()).collect();
+    // It has a file of its own.
+    names.push("by-hand");
     // Both ways at once is twice; and each of the two is also written out.
     let count = |name: &str| names.iter().filter(|it| **it == name).count();
     assert_eq!((names.len(), count("cut"), count("mend")), (DEEDS.len() + 5, 4, 3));

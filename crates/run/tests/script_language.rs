@@ -355,3 +355,14 @@ fn a_wrong_sometimes_or_list_of_values_is_refused_with_what_to_write() {
     }
     assert!(refused("", "[config]\nexam = 'sometimes a { true }'").contains("an exam cannot have"));
 }
+
+#[test]
+fn an_exam_replaces_the_models_of_a_script_but_not_its_causal_convergence() {
+    let models = |script: &str, exam: &str| {
+        let scenario = file::parse(&text(script, "", &format!("[config]\nexam = '{exam}'"))).unwrap();
+        script::promised_models(&scenario).into_iter().map(|level| level.name()).collect::<Vec<_>>()
+    };
+    let both = "promise monotonic_reads\npromise causal_convergence";
+    assert_eq!(models(both, "promise convergent"), ["convergent", "causal-convergence"]);
+    assert_eq!(models("promise causal", "promise causal_convergence"), ["causal", "causal-convergence"]);
+}

@@ -225,7 +225,7 @@ kinds! {
     Partition = "partition", "The network is partitioned.";
     Heal = "heal", "All of it is mended.";
     Relink = "link", "A link behaves in another way.";
-    Network = "network", "All links do, or playing by hand begins or ends.";
+    Network = "network", "All links do.";
     Drop = "drop", "A message is lost.";
     Duplicate = "duplicate", "It arrives twice.";
     Deliver = "deliver", "It arrives at once.";
@@ -238,6 +238,7 @@ kinds! {
     Honest = "honest", "It is honest again.";
     Wipe = "wipe", "A node loses its disk.";
     Damage = "damage", "A message is altered on its way.";
+    Control = "by-hand", "Playing by hand begins or ends. Other controls leave no event.";
 }
 
 impl InterventionKind {
@@ -251,10 +252,10 @@ impl InterventionKind {
         self.is_crash() || self == InterventionKind::Pause
     }
 
-    /// Whether it is a fault, and not a request, a repair, or a setting of links or disks.
+    /// Whether it is a fault, and not a request, a repair, a control, or a setting of links or disks.
     pub fn is_fault(self) -> bool {
-        use InterventionKind::{Disk, Heal, Honest, Invoke, Mend, Network, Relink, Restart, Resume};
-        !matches!(self, Invoke | Restart | Resume | Mend | Heal | Honest | Relink | Network | Disk)
+        use InterventionKind::{Control, Disk, Heal, Honest, Invoke, Mend, Network, Relink, Restart, Resume};
+        !matches!(self, Invoke | Restart | Resume | Mend | Heal | Honest | Relink | Network | Disk | Control)
     }
 }
 
@@ -280,7 +281,8 @@ impl<Op> Intervention<Op> {
             Intervention::Partition(_) => InterventionKind::Partition,
             Intervention::Heal => InterventionKind::Heal,
             Intervention::Relink(..) => InterventionKind::Relink,
-            Intervention::Network(_) | Intervention::Control(_) => InterventionKind::Network,
+            Intervention::Network(_) => InterventionKind::Network,
+            Intervention::Control(_) => InterventionKind::Control,
             Intervention::Drop(_) => InterventionKind::Drop,
             Intervention::Duplicate(_) => InterventionKind::Duplicate,
             Intervention::Deliver(_) => InterventionKind::Deliver,

@@ -262,7 +262,7 @@ impl Trace {
     pub fn faults(&self) -> &[FaultRow] {
         &self.faults
     }
-    /// The events at which playing by hand began (`true`) or ended, in order. Their kind is `Network`.
+    /// The events at which playing by hand began (`true`) or ended, in order.
     pub fn switches(&self) -> &[(EventId, bool)] {
         &self.switches
     }

@@ -33,16 +33,15 @@ pub fn release(project: &Project, step: &ReleaseStep) -> Result<(), Failure> {
         let printed = String::from_utf8_lossy(&ended.stdout).into_owned();
         if ended.status.success() { Ok(printed) } else { Err(format!("{printed}`{}` failed", words.join(" "))) }
     };
-    let work = std::env::temp_dir().join(format!("netsplit-release-{}", std::process::id()));
-    let done = folders::empty(&work).and_then(|()| match step {
+    let folder = tempfile::tempdir().map_err(|error| format!("cannot make a temporary folder: {error}"))?;
+    let work = folder.path();
+    match step {
         ReleaseStep::Check { tag } => check(tag),
-        ReleaseStep::Attach { tag, built } => attach(&project.root, &work, tag, built, run),
+        ReleaseStep::Attach { tag, built } => attach(&project.root, work, tag, built, run),
         ReleaseStep::Pages { site } => {
-            pages(&project.root, &work, site, &std::env::var(DROPPED).unwrap_or_default(), run)
+            pages(&project.root, work, site, &std::env::var(DROPPED).unwrap_or_default(), run)
         }
-    });
-    let _ = std::fs::remove_dir_all(work);
-    done
+    }
 }
 
 fn check(tag: &str) -> Result<(), Failure> {

@@ -100,7 +100,7 @@ mod tests {
             ("script/echo", "script/src/script/starts/echo.toml"),
             ("script/counter", "script/src/script/exercises/counter.toml"),
             ("script/textbook-raft", "script/src/script/textbook/textbook-raft.toml"),
-            ("theory/cap.txt", "study/src/theory/texts/cap.txt"),
+            ("theory/cap.txt", "teaching/src/theory/texts/cap.txt"),
         ] {
             let text = fs::read_to_string(root.join("crates").join(file)).expect("a scenario");
             assert!(all.contains(&format!("{MARK}{name}\n{text}")), "{name}");

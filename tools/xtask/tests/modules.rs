@@ -136,16 +136,15 @@ fn modules_import_each_other_in_one_direction() {
         modules(&root.join(folder), &Vec::new(), &mut all);
         let mut open: BTreeMap<Module, BTreeSet<Module>> =
             all.iter().map(|(module, code)| (module.clone(), named(module, code, &all))).collect();
-        // Whoever names none of those that are left is no part of a circle.
-        while let Some(module) = open.iter().find(|(_, named)| named.is_empty()).map(|(module, _)| module.clone()) {
+        // Whoever names none of those that are left, or is named by none, is no part of a circle.
+        while let Some(module) =
+            open.keys().find(|it| open[*it].is_empty() || !open.values().any(|named| named.contains(*it))).cloned()
+        {
             open.remove(&module);
             for named in open.values_mut() {
                 named.remove(&module);
             }
         }
-        assert!(
-            open.is_empty(),
-            "{folder}: these modules import each other in a circle, or use some that do: {open:#?}"
-        );
+        assert!(open.is_empty(), "{folder}: these modules import each other in a circle: {open:?}");
     }
 }

@@ -19,7 +19,7 @@ const EXCEPTIONS: &[(&str, &str)] = &[
     // The same words are not shown twice.
     ("lesson/direction.rs", "contains(&place.en"),
     ("cluster/typeset/mod.rs", "row.label.en == what"),
-    ("draw/requests.rs", "*note == row.label"),
+    ("draw/src/requests.rs", "*note == row.label"),
     ("pipeline/arrows.rs", "it.label == *label"),
     ("notes/changes.rs", "row.label.en != *name"),
     ("told/ending.rs", "what.en.starts_with(&it.text.en)"),
@@ -47,7 +47,7 @@ const EXCEPTIONS: &[(&str, &str)] = &[
     ("told/ending.rs", "headline.en.chars().count()"),
     ("told/mod.rs", "text.en.chars().count()"),
     ("told/paragraphs.rs", ".en.chars().count() < room"),
-    // A released card holds a Lamport clock as digits.
+    // A card holds a Lamport clock as digits.
     ("analysis/src/picture/mod.rs", "number.en.parse()"),
 ];
 

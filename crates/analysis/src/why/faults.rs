@@ -49,13 +49,11 @@ pub fn fault_in_words(session: &dyn Session, fault: &FaultRow) -> Bilingual {
         InterventionKind::Relink => {
             told!("the link {node} → {to} changes its behaviour", "链路 {node} → {to} 的行为改变")
         }
-        InterventionKind::Network => match session.trace().switch_at(fault.event) {
-            Some(true) => {
-                told!("playing by hand begins: messages and timers wait", "开始手动运行：消息和定时器都在等待")
-            }
-            Some(false) => told!("the run goes on by itself", "恢复自动运行"),
-            None => told!("all links change their behaviour", "所有链路的行为改变"),
-        },
+        InterventionKind::Network => told!("all links change their behaviour", "所有链路的行为改变"),
+        InterventionKind::Control if session.trace().switch_at(fault.event) == Some(true) => {
+            told!("playing by hand begins: messages and timers wait", "开始手动运行：消息和定时器都在等待")
+        }
+        InterventionKind::Control => told!("the run goes on by itself", "恢复自动运行"),
         InterventionKind::Drop => told!([message], "{message} is dropped", "{message} 被丢弃"),
         InterventionKind::Duplicate => told!([message], "{message} is duplicated", "{message} 被复制"),
         InterventionKind::Deliver => told!([message], "{message} is delivered at once", "{message} 被立即送达"),

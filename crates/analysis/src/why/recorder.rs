@@ -138,7 +138,7 @@ impl Recorder<'_> {
                 .binary_search_by_key(&event, |it| it.invoked)
                 .map_or(Input::Outside, Input::Request);
         }
-        if self.session.trace().switch_at(event).is_some() {
+        if fault.kind == InterventionKind::Control {
             return Input::Outside;
         }
         // A node that is down cannot crash, and one that runs cannot restart.

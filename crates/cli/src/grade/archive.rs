@@ -2,8 +2,10 @@
 
 use super::encoding;
 use super::file::{Data, File, is_ignored};
-use encoding_rs::{Encoding, IBM866};
+use encoding_rs::Encoding;
 use netsplit_text::words::quoted;
+use oem_cp::code_table::DECODING_TABLE_CP850;
+use oem_cp::decode_string_complete_table;
 use std::io::{Cursor, Read};
 use zip::result::ZipError;
 use zip::{CompressionMethod, ZipArchive};
@@ -35,7 +37,7 @@ pub fn unpack(zip: &File, usage: &mut Usage) -> Result<Vec<File>, String> {
         let path = match (str::from_utf8(header.name_raw()), code_page) {
             (Ok(name), _) => name.into(),
             (Err(_), Some(page)) => page.decode_without_bom_handling(header.name_raw()).0,
-            (Err(_), None) => header.name().into(),
+            (Err(_), None) => decode_string_complete_table(header.name_raw(), &DECODING_TABLE_CP850).into(),
         };
         // Some of Windows' tools write backslashes.
         let path = path.replace('\\', "/");
@@ -72,7 +74,7 @@ pub fn unpack(zip: &File, usage: &mut Usage) -> Result<Vec<File>, String> {
 }
 
 /// The likely encoding of the names that are not in UTF-8. Windows writes them in its DOS code page, and does not say which.
-/// Nothing for Latin letters: the detector knows no such code page of DOS, and the zip format prescribes one, 437.
+/// Nothing for Latin letters: the detector knows no such code page of DOS, and 850 has those of Western Europe.
 fn code_page_of_names(archive: &mut ZipArchive<Cursor<&[u8]>>) -> Result<Option<&'static Encoding>, ZipError> {
     let mut names = Vec::new();
     for index in 0..archive.len() {
@@ -82,7 +84,9 @@ fn code_page_of_names(archive: &mut ZipArchive<Cursor<&[u8]>>) -> Result<Option<
             names.push(b'\n');
         }
     }
-    Ok(Some(encoding::guess(&names)).filter(|page| !page.is_single_byte() || *page == IBM866))
+    // Latin words do not have three accents in a row.
+    let is_other_script = names.windows(3).any(|bytes| !bytes.iter().any(u8::is_ascii));
+    Ok(is_other_script.then(|| encoding::guess(&names)))
 }
 
 /// Takes the folders that hold all files out of their names.
@@ -92,6 +96,36 @@ pub fn strip_common_folders(files: &mut [File]) {
     {
         for file in files.iter_mut() {
             file.name.drain(..folder.len());
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use zip::write::{SimpleFileOptions, ZipWriter};
+
+    /// The name of the one file in a zip file that spells it with these bytes.
+    fn name(raw: &[u8]) -> String {
+        let stand_in = "?".repeat(raw.len());
+        let mut writer = ZipWriter::new(Cursor::new(Vec::new()));
+        writer.start_file(stand_in.as_str(), SimpleFileOptions::default()).unwrap();
+        let mut bytes = writer.finish().unwrap().into_inner();
+        while let Some(at) = bytes.windows(raw.len()).position(|it| it == stand_in.as_bytes()) {
+            bytes[at..at + raw.len()].copy_from_slice(raw);
+        }
+        let zip = File { source: String::new(), name: String::new(), data: Data::Memory(bytes.into()) };
+        unpack(&zip, &mut Usage::default()).unwrap().remove(0).name
+    }
+
+    #[test]
+    fn names_are_read_in_the_code_page_of_their_windows() {
+        assert_eq!(name(b"J\x81rgen M\x81ller\\a.script"), "Jürgen Müller/a.script");
+        assert_eq!(name(b"Jos\x82 Garc\xa1a/S\x9bren.script"), "José García/Søren.script");
+        assert_eq!(name(b"Concei\x87\xc6o.script"), "Conceição.script");
+        for (page, text) in [(encoding_rs::GBK, "王小明/作业.script"), (encoding_rs::IBM866, "Иванова Мария/a.script")]
+        {
+            assert_eq!(name(&page.encode(text).0), text);
         }
     }
 }

@@ -61,7 +61,7 @@ mod tests {
         for (page, text) in [
             (GBK, "姓名,Link\n李波,"),
             (GB18030, "姓名,Link\n刘𬀩,"),
-            (BIG5, "姓名,Link\n許功蓋,"),
+            (BIG5, "姓名,連結\n許功蓋,\n陳怡君,\n林志明,"),
             (SHIFT_JIS, "なまえ,リンク\nポール,"),
             (EUC_KR, "이름,링크\n김민수,"),
             (WINDOWS_1251, "Фамилия;Ссылка\nИванова;"),

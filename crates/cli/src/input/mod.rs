@@ -193,6 +193,9 @@ fn of_lab(name: &str, lab: &LabFile) -> Result<Input, InputError> {
     Ok(Input::from(test.map_err(|why| InputError::Unknown(format!("{name}: {}", why.en)))?))
 }
 
+/// No step of a lesson is played beyond this time of its run.
+pub const LONGEST_LESSON: Span = Span::secs(60);
+
 /// The run of a lesson, played as it is meant, or the run that notes are about.
 fn of_lesson(name: &str, LessonFile { text, step, run }: LessonFile) -> Result<Input, InputError> {
     if file::has_notes(&text) {
@@ -207,7 +210,7 @@ fn of_lesson(name: &str, LessonFile { text, step, run }: LessonFile) -> Result<I
     let mut session = lesson::begin(&read)?;
     // The command is about one run, so it leaves out the reruns.
     for step in &read.steps[..read.steps.len() - 1] {
-        lesson::play(step, &mut *session, Time::ZERO + crate::lesson::LONGEST)
+        lesson::play(step, &mut *session, Time::ZERO + LONGEST_LESSON)
             .map_err(|refusal| InputError::Unknown(format!("{name}: the `do` action of a step failed: {refusal}")))?;
     }
     let scenario =

@@ -6,22 +6,20 @@ mod puzzle;
 mod question;
 
 use crate::args::LessonArgs;
+use crate::input::LONGEST_LESSON;
 use crate::input::{self, InputError, LessonFile};
 use crate::{CommandError, ExitStatus, list};
 use misses::Before;
 use netsplit_analysis::transcript::Transcript;
-use netsplit_run::lesson::Bilingual;
 use netsplit_run::puzzle::Effect;
 use netsplit_run::{Refusal, Session, file};
-use netsplit_sim::{EventId, Span, Target, Time};
+use netsplit_sim::{EventId, Target, Time};
 use netsplit_teaching::address::Address;
 use netsplit_teaching::lesson::puzzle::play_start;
 use netsplit_teaching::lesson::{Direction, Lesson, NAMES, Picking, Step, unseen};
 use netsplit_teaching::{PUZZLES, lesson};
+use netsplit_text::Bilingual;
 use std::io::Write;
-
-/// Nobody waits longer than this for a step to be over.
-pub(crate) const LONGEST: Span = Span::secs(60);
 
 /// Plays a lesson, or lists those that there are.
 pub fn lesson(how: &LessonArgs, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
@@ -162,7 +160,7 @@ fn take(
         writeln!(out, "   picked: {}", say(&picking.status(session)))?;
     }
     let (before, start) = (session.trace().len(), session.cursor().time);
-    let (state, end) = (Before::of(session), Time::ZERO + LONGEST);
+    let (state, end) = (Before::of(session), Time::ZERO + LONGEST_LESSON);
     let over = lesson::play(step, &mut **run, end).map_err(failed)?;
     let mut mistakes = state.misses(step, &**run);
     // A rerun replaces the trace that shows the misses, so it comes after them.
@@ -192,7 +190,7 @@ fn take(
             )?;
         }
         None if !step.is_read() => {
-            mistakes.push(format!("NEVER OVER: its condition does not come true within {LONGEST}"));
+            mistakes.push(format!("NEVER OVER: its condition does not come true within {LONGEST_LESSON}"));
             return Ok(mistakes);
         }
         None => {}

@@ -4,12 +4,12 @@ use crate::CommandError;
 use crate::input::{InputError, LessonFile};
 use netsplit_analysis::transcript::Transcript;
 use netsplit_run::file::FileError;
-use netsplit_run::lesson::Bilingual;
 use netsplit_run::{Scenario, Session, Tree};
 use netsplit_sim::card::{self, Item};
 use netsplit_sim::{Localise, Planned};
 use netsplit_teaching::lesson::notes;
 use netsplit_teaching::lesson::notes::{Note, Notes, PlacedNote, begin, place};
+use netsplit_text::Bilingual;
 use std::io::Write;
 
 /// The notes of a file or a link, and the moves of their run.

@@ -2,11 +2,11 @@
 
 use crate::CommandError;
 use netsplit_run::Session;
-use netsplit_run::lesson::Bilingual;
 use netsplit_run::puzzle::Puzzle;
 use netsplit_sim::Localise;
 use netsplit_teaching::lesson::puzzle;
 use netsplit_teaching::lesson::puzzle::PuzzleVerdict;
+use netsplit_text::Bilingual;
 use std::io::Write;
 
 /// Plays the solution from the puzzle's start. Returns the mistake, if it does not solve the puzzle.

@@ -4,7 +4,6 @@ use crate::CommandError;
 use crate::input::InputError;
 use netsplit_analysis::flaws::{Flaw, is_stall};
 use netsplit_analysis::why::{Failure, tell_failure};
-use netsplit_run::lesson::Bilingual;
 use netsplit_run::puzzle::{Effect, LONGEST_STALL, Puzzle, Question};
 use netsplit_run::{Session, open};
 use netsplit_search::hunt::change::{ChangeSearch, Finding};
@@ -12,6 +11,7 @@ use netsplit_search::why_change_is_unknown;
 use netsplit_sim::Localise;
 use netsplit_teaching::lesson::puzzle;
 use netsplit_teaching::lesson::puzzle::PuzzleVerdict;
+use netsplit_text::Bilingual;
 use std::io::Write;
 
 /// Prints the change and the answer.

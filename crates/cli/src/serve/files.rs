@@ -106,8 +106,9 @@ fn file(name: &str, path: &Path, encoding: Option<&'static str>) -> Response<Bod
 
 const TEXT: &str = "text/plain; charset=utf-8";
 
+/// Unknown endings, such as that of scripts, are text, so that a browser shows them.
 fn media_type(name: &str) -> String {
-    let media_type = mime_guess::from_path(name).first_or_octet_stream();
+    let media_type = mime_guess::from_path(name).first_or_text_plain();
     if media_type.type_() == "text" { format!("{media_type}; charset=utf-8") } else { media_type.to_string() }
 }
 

@@ -75,8 +75,7 @@ fn parts_add_up_and_what_is_missing_is_told() {
     assert_eq!(code(&cut), 1);
     assert!(err(&cut).contains("ends before its hunt did") && out(&cut).ends_with("agreement is violated in 1\n"));
 
-    let windows: Vec<u8> =
-        [0xfeff].into_iter().chain(totals("2/2", "1x", "").encode_utf16()).flat_map(u16::to_le_bytes).collect();
+    let windows: Vec<u8> = totals("2/2", "1x", "").encode_utf16().flat_map(u16::to_le_bytes).collect();
     let windows = file("windows.json", &[&[0xff, 0xfe][..], &windows].concat());
     assert_eq!(code(&run(&["hunt", "--merge", &first, &windows])), 0);
 }

@@ -189,7 +189,7 @@ fn open(top: &Path, arguments: &[&str]) -> (Server, String) {
 fn open_sends_the_browser_to_a_scenario_a_lesson_or_a_link() {
     let top = folders("open");
     let mine = file("open-mine.toml", b"protocol = \"ping\"\nuntil = \"50ms\"\n");
-    let lesson = concat!(env!("CARGO_MANIFEST_DIR"), "/../analysis/lessons/one-server.toml");
+    let lesson = concat!(env!("CARGO_MANIFEST_DIR"), "/../teaching/lessons/one-server.toml");
     let link_of = |file: &str| out(&run(&["link", file])).trim().to_owned();
     let released =
         include_str!("../../../../tests/stored/release_98cb9a3/links.tsv").lines().find(|it| it.starts_with("raft/"));

@@ -1,7 +1,6 @@
 //! Lays [items](Item) out on one line: in a card, on a message, in the diagram. This is where a value gets its look.
 //!
-//! A value's look depends on its text alone. `src/app/panels/widgets/items.rs` gives items the same look in HTML, and
-//! `crates/exchange/src/svg_phrase.rs` in SVG.
+//! A value's look depends on its text alone. `src/app/panels/widgets/items.rs` gives items the same look in HTML.
 
 mod paint;
 

@@ -359,8 +359,8 @@ fn is_local(trace: &Trace, id: EventId, row: &EventRow) -> bool {
 
 /// Whether an event is about links rather than a node, though it may name nodes.
 fn is_of_the_network(trace: &Trace, what: What) -> bool {
-    use InterventionKind::{Cut, Heal, Mend, Network, Partition, Relink};
+    use InterventionKind::{Control, Cut, Heal, Mend, Network, Partition, Relink};
     let What::Fault(index) = what else { return false };
     let fault = trace.faults().get(index as usize);
-    fault.is_some_and(|fault| matches!(fault.kind, Cut | Mend | Partition | Heal | Relink | Network))
+    fault.is_some_and(|fault| matches!(fault.kind, Cut | Mend | Partition | Heal | Relink | Network | Control))
 }

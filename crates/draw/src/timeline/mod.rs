@@ -197,7 +197,7 @@ fn marks(session: &dyn Session, scale: Scale) -> Vec<Mark> {
     let mark = |event: EventId, sort: Sort| Some(Mark { event, x: scale.x(trace.event(event)?.at), sort });
     let mut marks: Vec<Mark> = Vec::new();
     let done =
-        trace.faults().iter().filter(|fault| trace.switch_at(fault.event).is_none()).map(|fault| {
+        trace.faults().iter().filter(|fault| fault.kind != InterventionKind::Control).map(|fault| {
             (fault.event, if fault.kind == InterventionKind::Invoke { Sort::Client } else { Sort::Fault })
         });
     let violated = session.violations().iter().map(|violation| (violation.event, Sort::Violation));

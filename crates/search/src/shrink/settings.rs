@@ -1,4 +1,4 @@
-//! The passes that simplify what is around the steps: workloads, the network, the contents of requests, and the end.
+//! The passes that simplify what is around the steps: workloads, the network and disks, the contents of requests, and the end.
 
 use super::shrinker::{SHRINK_BUDGET, Shrinker};
 use netsplit_analysis::steps::{has_random_faults, with_listed_requests};

@@ -1,11 +1,12 @@
 //! A step's `show`, applied to the run as it stands when the step begins. Every picture and text asks here what
 //! is shown and what it is called, so that they agree.
 
-use super::{Bilingual, Show, Step, filled, nodes};
+use super::{Show, Step, filled, nodes};
 use netsplit_analysis::picture;
 use netsplit_run::{MailNow, Session};
 use netsplit_sim::card::{Item, Quorum, Row};
 use netsplit_sim::{NodeId, Time};
+use netsplit_text::Bilingual;
 use std::ops::Range;
 
 /// What `rows` calls the row with the last request of a node that is no client.

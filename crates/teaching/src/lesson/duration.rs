@@ -1,8 +1,9 @@
 //! How much simulated time a lesson takes, and what its steps are called.
 
 use super::direction::Direction;
-use super::{Bilingual, Lesson, begin, take};
+use super::{Lesson, begin, take};
 use netsplit_sim::{Span, Time};
+use netsplit_text::Bilingual;
 
 /// What a lesson comes to if every step is played as it is meant.
 #[derive(Clone, PartialEq, Eq, Debug)]

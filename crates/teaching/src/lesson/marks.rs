@@ -1,8 +1,9 @@
 //! The nodes that a step or a note singles out.
 
-use super::{Bilingual, Step, nodes};
+use super::{Step, nodes};
 use netsplit_run::Session;
 use netsplit_sim::NodeId;
+use netsplit_text::Bilingual;
 
 /// The nodes that the picture marks. No node is in both lists.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]

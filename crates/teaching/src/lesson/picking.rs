@@ -1,9 +1,10 @@
 //! The reader picks two quorums, and sees which nodes they share.
 
-use super::{Bilingual, Pick};
+use super::Pick;
 use netsplit_run::Session;
 use netsplit_sim::card::{Item, Quorum, words};
 use netsplit_sim::{Manner, NodeId, told};
+use netsplit_text::Bilingual;
 use netsplit_text::SharedSort;
 use netsplit_text::words::bilingual_list;
 

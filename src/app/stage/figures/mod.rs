@@ -5,10 +5,10 @@ use crate::app::state::gallery::front_page;
 use crate::app::state::lessons::lesson::{LessonFile, LessonState};
 use netsplit_draw::surface::Recording;
 use netsplit_draw::{Language, Palette};
-use netsplit_run::lesson::Bilingual;
 use netsplit_run::{Scenario, Session};
 use netsplit_teaching::lesson::notes::Note;
 use netsplit_teaching::lesson::{Direction, notes};
+use netsplit_text::Bilingual;
 use std::error::Error;
 
 /// How a figure is drawn.

@@ -7,7 +7,6 @@ use crate::app::state::playing::run::{CurrentRun, Standing};
 use crate::locale::{ErrorMessage, Language};
 use netsplit_draw::LessonStep;
 use netsplit_run::file::FileError;
-use netsplit_run::lesson::Bilingual;
 use netsplit_run::puzzle::{Effect, Question};
 use netsplit_run::{Link, Refusal, Session};
 use netsplit_sim::card::Quorum;
@@ -15,6 +14,7 @@ use netsplit_sim::{EventId, Manner, NodeId};
 use netsplit_teaching::address::Address;
 use netsplit_teaching::lesson;
 use netsplit_teaching::lesson::{Attempt, Direction, Lesson, Marks, Picking, Step};
+use netsplit_text::Bilingual;
 use netsplit_text::{Words, words};
 use std::rc::Rc;
 

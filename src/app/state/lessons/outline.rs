@@ -1,10 +1,10 @@
 //! The open lesson as a whole: the captions of its steps, and the time at which it ends.
 
 use super::lesson::LessonState;
-use netsplit_run::lesson::Bilingual;
 use netsplit_sim::Time;
 use netsplit_teaching::address::Address;
 use netsplit_teaching::lesson::{Outline, outline};
+use netsplit_text::Bilingual;
 
 /// Finding them plays the whole lesson, so they are kept while the lesson's address stays the same.
 #[derive(Default)]

@@ -6,11 +6,11 @@
 use super::progress;
 use crate::app::state::labs::sites;
 use netsplit_run::Session;
-use netsplit_run::lesson::Bilingual;
 use netsplit_run::puzzle::{Effect, Puzzle};
 use netsplit_teaching::address::Address;
 use netsplit_teaching::lesson::puzzle;
 use netsplit_teaching::lesson::puzzle::{Hint, PuzzleVerdict};
+use netsplit_text::Bilingual;
 
 /// For each puzzle, the hashes of the latest positions that were reached with hints, and how many of them are kept.
 const HINTED: &str = "hinted";

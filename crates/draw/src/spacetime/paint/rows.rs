@@ -1,4 +1,4 @@
-//! Paints messages and events.
+//! Paints messages, events and faults.
 
 use super::Painter;
 use crate::geometry::Point;

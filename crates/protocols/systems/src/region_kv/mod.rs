@@ -48,7 +48,7 @@ pub(crate) use region::{RegionId, Route, Routes};
 pub use replica::{Kept, Replica};
 pub use request::{Answer, Call, Command, Merge, Request, Status, Txn};
 pub use row::{Lock, Row, Version};
-pub use state::Outcome as RegionOutcome;
+pub use state::RegionOutcome;
 pub use state::State;
 pub use store::Store;
 pub use transaction::{Phase, Transaction};

@@ -53,7 +53,7 @@ pub(super) enum Change {
 
 /// What comes of an entry.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Outcome {
+pub enum RegionOutcome {
     /// Nobody needs to know.
     Nothing,
     /// A client is answered.
@@ -81,7 +81,7 @@ impl State {
     }
 
     /// The next entry of the log.
-    pub fn run(&mut self, command: &Command, settings: &Settings) -> Outcome {
+    pub fn run(&mut self, command: &Command, settings: &Settings) -> RegionOutcome {
         self.change.0 = None;
         match command.clone() {
             Command::Request { version, client, call, request } => {
@@ -90,28 +90,28 @@ impl State {
                     true => Answer::Stale(None),
                     false => self.serve(client, call.id, request, settings),
                 };
-                Outcome::Answer(client, call, answer)
+                RegionOutcome::Answer(client, call, answer)
             }
             Command::Split { version, at, new } if self.is(version) && self.can_split(&at) => {
                 let new = self.split(&at, new, settings);
                 self.change.0 = Some(Change::Split(Arc::new(new.clone())));
-                Outcome::Split(Box::new(new))
+                RegionOutcome::Split(Box::new(new))
             }
             Command::Freeze { version, into } if self.is(version) => {
                 self.region.version += 1;
                 self.merging = Some(into);
-                Outcome::Nothing
+                RegionOutcome::Nothing
             }
             Command::Thaw { version } if version == self.region.version && self.merging.is_some() => {
                 self.region.version += 1;
                 self.merging = None;
-                Outcome::Nothing
+                RegionOutcome::Nothing
             }
             Command::Absorb { source, asks } => match self.absorb(&source) {
-                Some(false) => Outcome::Refused(asks, source.region.id, source.region.version),
-                _ => Outcome::Nothing,
+                Some(false) => RegionOutcome::Refused(asks, source.region.id, source.region.version),
+                _ => RegionOutcome::Nothing,
             },
-            Command::Split { .. } | Command::Freeze { .. } | Command::Thaw { .. } => Outcome::Nothing,
+            Command::Split { .. } | Command::Freeze { .. } | Command::Thaw { .. } => RegionOutcome::Nothing,
         }
     }
 

@@ -7,7 +7,7 @@
 use super::config::RareBug;
 use super::replica::{Kept, Replica};
 use super::request::{Command, Merge};
-use super::state::{Change, Outcome, State};
+use super::state::{Change, RegionOutcome, State};
 use super::{Bug, Line, Msg, Peer, Region, RegionId, RegionKv, Settings, Timer, View};
 use crate::refusals;
 use netsplit_common::shared::kv;
@@ -353,17 +353,17 @@ impl Store {
                 _ => None,
             };
             self.changes.0.extend(state.change.0.take().map(|change| (id, next, change)));
-            self.on_outcome(id, outcome.unwrap_or(Outcome::Nothing), leads, cx);
+            self.on_outcome(id, outcome.unwrap_or(RegionOutcome::Nothing), leads, cx);
         }
     }
 
-    fn on_outcome(&mut self, old: RegionId, outcome: Outcome, leads: bool, cx: &mut Cx<RegionKv>) {
+    fn on_outcome(&mut self, old: RegionId, outcome: RegionOutcome, leads: bool, cx: &mut Cx<RegionKv>) {
         match outcome {
-            Outcome::Answer(client, call, answer) if leads => {
+            RegionOutcome::Answer(client, call, answer) if leads => {
                 cx.line(Line::Answer);
                 cx.send(client, Msg::Answer { call, answer });
             }
-            Outcome::Split(state) => {
+            RegionOutcome::Split(state) => {
                 cx.line(Line::Split);
                 let id = state.region.id;
                 self.found(*state, cx);
@@ -374,7 +374,7 @@ impl Store {
                     self.todo.0.push_back((id, Input::Timer(raft::Timer::Election)));
                 }
             }
-            Outcome::Refused(store, region, version) if leads => {
+            RegionOutcome::Refused(store, region, version) if leads => {
                 cx.line(Line::RefuseMerge);
                 cx.send(store, Msg::RefuseMerge { region, version });
             }

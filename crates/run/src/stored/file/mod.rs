@@ -15,7 +15,7 @@ mod value;
 pub use super::config::set_config;
 pub use alter::{Unsettable, alter};
 pub use new_lesson::new_lesson;
-pub use print::{print, text as quoted};
+pub use print::{print, quoted};
 pub use reading::parse_reading;
 
 use crate::catalogue::SCRIPT;

@@ -1,6 +1,6 @@
 //! Writes the first version of a lesson about a scenario, for its author to change.
 
-use super::print::{print, text};
+use super::print::{print, quoted};
 use crate::gallery;
 use crate::model::Scenario;
 
@@ -16,9 +16,9 @@ text = "Say what has happened, and why."
 /// A lesson's file with two steps. It names the scenario if the gallery has it, and else holds all of it.
 pub fn new_lesson(scenario: &Scenario) -> String {
     let title = Some(&*scenario.prose.title).filter(|title| !title.is_empty()).unwrap_or("My lesson");
-    let head = format!("title = {}\nabout = \"Say in one sentence what it teaches.\"\nminutes = 3\n", text(title));
+    let head = format!("title = {}\nabout = \"Say in one sentence what it teaches.\"\nminutes = 3\n", quoted(title));
     if gallery::find(&scenario.name).as_ref() == Some(scenario) {
-        return format!("{head}scenario = {}\n{STEPS}", text(&scenario.name));
+        return format!("{head}scenario = {}\n{STEPS}", quoted(&scenario.name));
     }
     format!("{head}{STEPS}\n[scenario]\n{}", nested(&print(scenario)))
 }

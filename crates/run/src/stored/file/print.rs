@@ -71,20 +71,20 @@ impl Printer<'_> {
         let scenario = self.scenario;
         self.prose(&scenario.prose);
         if !scenario.name.is_empty() {
-            self.pair("name", text(&scenario.name));
+            self.pair("name", quoted(&scenario.name));
         }
-        self.pair("protocol", text(&scenario.protocol));
+        self.pair("protocol", quoted(&scenario.protocol));
         match i64::try_from(scenario.seed) {
             Ok(seed) => self.pair("seed", seed),
-            Err(_) => self.pair("seed", text(&scenario.seed.to_string())), // more than TOML's numbers hold
+            Err(_) => self.pair("seed", quoted(&scenario.seed.to_string())), // more than TOML's numbers hold
         }
         self.pair("until", time(scenario.until));
         self.pair("pace", span(scenario.pace));
         if let Some(picture) = scenario.picture {
-            self.pair("picture", text(picture.name()));
+            self.pair("picture", quoted(picture.name()));
         }
         if !scenario.bugs.is_empty() {
-            self.pair("bugs", list(scenario.bugs.iter().map(|bug| text(bug))));
+            self.pair("bugs", list(scenario.bugs.iter().map(|bug| quoted(bug))));
         }
         if let Some(prose) = &scenario.prose_zh {
             self.heading("[zh]");
@@ -94,10 +94,10 @@ impl Printer<'_> {
 
     fn prose(&mut self, prose: &Prose) {
         if !prose.title.is_empty() {
-            self.pair("title", text(&prose.title));
+            self.pair("title", quoted(&prose.title));
         }
         if !prose.watch.is_empty() {
-            self.pair("watch", text(&prose.watch));
+            self.pair("watch", quoted(&prose.watch));
         }
     }
 
@@ -111,7 +111,7 @@ impl Printer<'_> {
             self.heading("[[drawing.names]]");
             self.pair("node", self.node(at.node));
             self.pair("step", at.step);
-            self.pair("name", text(&name));
+            self.pair("name", quoted(&name));
         }
     }
 
@@ -181,12 +181,12 @@ impl Printer<'_> {
 
     fn topology(&self, topology: &Topology) -> String {
         match topology {
-            Topology::Mesh => text("mesh"),
-            Topology::Ring => text("ring"),
-            Topology::Star => text("star"),
-            Topology::Line => text("line"),
-            Topology::Tree => text("tree"),
-            Topology::Grid => text("grid"),
+            Topology::Mesh => quoted("mesh"),
+            Topology::Ring => quoted("ring"),
+            Topology::Star => quoted("star"),
+            Topology::Line => quoted("line"),
+            Topology::Tree => quoted("tree"),
+            Topology::Grid => quoted("grid"),
             Topology::Random(degree) => format!("{{ random = {degree} }}"),
             Topology::Edges(edges) => {
                 let edge = |(a, b): &(NodeId, NodeId)| list([self.node(*a), self.node(*b)]);
@@ -259,7 +259,7 @@ impl Printer<'_> {
                 self.target(target)
             }
             Intervention::Fire(target, timer) => {
-                more.extend(timer.as_deref().map(|timer| ("timer", text(timer))));
+                more.extend(timer.as_deref().map(|timer| ("timer", quoted(timer))));
                 self.target(target)
             }
             Intervention::Clock(target, offset, drift) => {
@@ -308,12 +308,12 @@ impl Printer<'_> {
     fn target(&self, target: &Target) -> String {
         match target {
             Target::Node(node) => self.node(*node),
-            Target::Role(role) => text(role),
+            Target::Role(role) => quoted(role),
         }
     }
 
     fn node(&self, node: NodeId) -> String {
-        text(self.names.get(node.index()).map_or("", String::as_str))
+        quoted(self.names.get(node.index()).map_or("", String::as_str))
     }
 
     fn workload(&mut self, workload: &Workload) {
@@ -339,9 +339,9 @@ impl Printer<'_> {
     fn expectation(&mut self, expected: &Expectation) {
         self.heading("[[expect]]");
         match expected {
-            Expectation::Violated(invariant) => self.pair("violated", text(invariant)),
+            Expectation::Violated(invariant) => self.pair("violated", quoted(invariant)),
             Expectation::Roles { role, at, least, most } => {
-                self.pair("role", text(role));
+                self.pair("role", quoted(role));
                 self.pair("at", time(*at));
                 self.pair("least", least);
                 if *most != u16::MAX {
@@ -363,7 +363,7 @@ fn behaviour(link: &Link, usual: &Link) -> Vec<(&'static str, String)> {
     let ratios = [("loss", link.loss, usual.loss), ("duplicate", link.duplicate, usual.duplicate)];
     for (key, ratio, usual) in ratios.into_iter().chain([("reorder", link.reorder, usual.reorder)]) {
         if ratio != usual {
-            fields.push((key, text(&ratio.to_string())));
+            fields.push((key, quoted(&ratio.to_string())));
         }
     }
     if link.fifo != usual.fifo {
@@ -387,7 +387,7 @@ pub(super) fn tree(value: &Tree) -> String {
     match value {
         Tree::Bool(value) => value.to_string(),
         Tree::Int(number) => number.to_string(),
-        Tree::Text(value) => text(value),
+        Tree::Text(value) => quoted(value),
         Tree::List(items) => list(items.iter().map(tree)),
         Tree::Map(fields) => table(fields.iter().map(|(key, value)| (key.as_str(), tree(value)))),
     }
@@ -405,7 +405,7 @@ fn table<'k>(fields: impl IntoIterator<Item = (&'k str, String)>) -> String {
 /// A cell of the start. A number needs no quotes.
 fn cell(written: &str) -> String {
     let is_number = written.parse::<i64>().is_ok_and(|number| number.to_string() == written);
-    if is_number { written.to_owned() } else { text(written) }
+    if is_number { written.to_owned() } else { quoted(written) }
 }
 
 fn time(time: Time) -> String {
@@ -422,7 +422,7 @@ fn span(span: Span) -> String {
 /// A key, in quotes if it must be.
 pub(super) fn name(key: &str) -> String {
     let bare = !key.is_empty() && key.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'-' || b == b'_');
-    if bare { key.to_owned() } else { text(key) }
+    if bare { key.to_owned() } else { quoted(key) }
 }
 
 /// A text as people write it who have several lines to say.
@@ -430,11 +430,11 @@ fn several_lines(lines: &str) -> String {
     let plain = !lines.contains("'''")
         && !lines.ends_with('\'')
         && lines.chars().all(|c| !c.is_control() || matches!(c, '\n' | '\t'));
-    if plain { format!("'''\n{lines}'''") } else { text(lines) }
+    if plain { format!("'''\n{lines}'''") } else { quoted(lines) }
 }
 
 /// A text as a scenario file has it, in quotes.
-pub fn text(text: &str) -> String {
+pub fn quoted(text: &str) -> String {
     let mut quoted = String::from("\"");
     for c in text.chars() {
         match c {

@@ -7,7 +7,7 @@ pub use netsplit_run::notes::{LONGEST_NOTE, LONGEST_TITLE, MOST_NOTES};
 
 use super::direction::Direction;
 use super::marks::Marks;
-use super::{Bilingual, nodes, play};
+use super::{nodes, play};
 use changes::Cards;
 use netsplit_analysis::find::Lexicon;
 use netsplit_analysis::picture::opening;
@@ -16,6 +16,7 @@ use netsplit_protocols::picture::PictureKind;
 use netsplit_run::file::{self, FileError};
 use netsplit_run::{Cursor, Scenario, Session, Tree, Unplayable, notes as stored, open, open_unhashed};
 use netsplit_sim::{Localise, Planned, Time, told};
+use netsplit_text::Bilingual;
 
 /// A file of notes that can be played.
 pub type Notes = stored::Notes<Query>;

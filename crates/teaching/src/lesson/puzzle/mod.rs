@@ -105,7 +105,7 @@ fn is_allowed(kind: InterventionKind) -> bool {
         Kind::Deliver | Kind::Drop | Kind::Duplicate | Kind::Delay | Kind::Fire | Kind::Invoke => true,
         Kind::Crash | Kind::Restart | Kind::Pause | Kind::Resume | Kind::Honest => true,
         Kind::Cut | Kind::Mend | Kind::Partition | Kind::Heal | Kind::Relink => true,
-        Kind::Wipe | Kind::Disk | Kind::Clock | Kind::Damage | Kind::Network => false,
+        Kind::Wipe | Kind::Disk | Kind::Clock | Kind::Damage | Kind::Network | Kind::Control => false,
         Kind::Silence | Kind::Equivocate | Kind::Replay | Kind::Corrupt | Kind::Deceive => false,
     }
 }

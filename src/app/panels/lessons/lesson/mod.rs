@@ -19,11 +19,11 @@ use crate::app::state::lessons::predictions::Predictions;
 use crate::app::state::playing::run::CurrentRun;
 use crate::app::state::playing::{context_actions, describe};
 use crate::locale::{Language, word};
-use netsplit_run::lesson::Bilingual;
 use netsplit_run::puzzle::Effect;
 use netsplit_sim::NodeId;
 use netsplit_teaching::address::Address;
 use netsplit_teaching::lesson::{Picking, Piece, code_spans, pieces, plain};
+use netsplit_text::Bilingual;
 use netsplit_text::{Words, told, words};
 use yew::prelude::*;
 

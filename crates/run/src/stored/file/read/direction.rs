@@ -5,12 +5,13 @@ use super::lesson::{bilingual, text};
 use super::picture::picture;
 use crate::file::misread::{Misread, Pair, Table};
 use crate::file::value::{Fields, Read, Value};
-use crate::lesson::{Bilingual, Rerun, Show};
+use crate::lesson::{Rerun, Show};
 use crate::open::open_unhashed;
 use crate::problem::Problem;
 use crate::stored::config::set_config;
 use netsplit_protocols::{Impossible, Words, words};
 use netsplit_sim::{NodeId, Target, Time};
+use netsplit_text::Bilingual;
 use std::ops::Range;
 
 const NO_NODES: Words = words(

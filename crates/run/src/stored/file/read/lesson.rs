@@ -3,7 +3,7 @@
 use super::{Reader, playable};
 use crate::file::misread::{Misread, Table};
 use crate::file::value::{Fields, Read, Value};
-use crate::lesson::{Answer, Bilingual, Lesson, Pick, Show, Step, Written};
+use crate::lesson::{Answer, Lesson, Pick, Show, Step, Written};
 use crate::model::Scenario;
 use crate::open::open_unhashed;
 use crate::problem::Problem;
@@ -11,6 +11,7 @@ use crate::puzzle::Effect;
 use crate::{catalogue, gallery, names};
 use netsplit_protocols::{Impossible, Part, Words, words};
 use netsplit_sim::{Localise, Time, told};
+use netsplit_text::Bilingual;
 use netsplit_text::words::Misspelt;
 use std::cell::RefCell;
 use toml::Spanned;

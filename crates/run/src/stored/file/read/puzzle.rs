@@ -6,7 +6,6 @@ use super::question::problem;
 use crate::by_hand::waiting;
 use crate::capabilities::Capabilities;
 use crate::file::value::{Fields, Read, Value};
-use crate::lesson::Bilingual;
 use crate::model::Scenario;
 use crate::names;
 use crate::problem::Problem;
@@ -15,6 +14,7 @@ use crate::session::Session;
 use netsplit_conditions::SECOND_NAMES;
 use netsplit_protocols::{Bug, Invariant};
 use netsplit_sim::{Control, Localise, told};
+use netsplit_text::Bilingual;
 use netsplit_text::words::Misspelt;
 
 /// A hint replays the solution many times, and somebody waits for it.

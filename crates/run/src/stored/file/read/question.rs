@@ -4,12 +4,12 @@ use super::Reader;
 use crate::check::{MOST_NODES, check};
 use crate::edits::edits;
 use crate::file::value::{Fields, Read, Value};
-use crate::lesson::Bilingual;
 use crate::problem::Problem;
 use crate::puzzle::{Effect, Question};
 use crate::script::editable;
 use netsplit_protocols::Impossible;
 use netsplit_sim::{Localise, told};
+use netsplit_text::Bilingual;
 
 impl Reader<'_> {
     /// Reads `change`, and the keys of the puzzle that go with it.
