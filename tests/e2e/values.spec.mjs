@@ -117,10 +117,10 @@ test("a saved picture shows values in the page's colours, and clocks", async () 
   const { page } = await splitBrain();
   const value = page.locator(".node-row .item-value:not(.pending)", { hasText: "=" }).first();
   const [text, colour] = await value.evaluate((it) => [it.textContent, getComputedStyle(it).getPropertyValue("--tone").trim()]);
-  assert.match(await saved(page), new RegExp(`<rect [^>]*"${colour}"[^>]*/><text [^>]*>${text}</text>`));
+  assert.match(await saved(page), new RegExp(`<path [^>]*"${colour}"[^>]*/>\\n<text [^>]*>${text}</text>`));
   const clocks = await open("#vector-clock/calm");
   const { events } = await play(clocks.page, 8);
-  const entries = (await saved(clocks.page)).match(/rx="3"/g).length;
+  const entries = (await saved(clocks.page)).match(/>\d+<\/text>/g).length;
   assert.ok(entries >= 3 * Math.min(events, 8), `${entries} entries`);
 });
 
