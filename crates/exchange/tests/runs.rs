@@ -389,6 +389,16 @@ fn a_picture_is_well_formed_and_shows_every_event() {
 }
 
 #[test]
+fn a_picture_labels_messages_that_change_no_row_of_a_lane() {
+    let scenario = netsplit_run::gallery::find("raft/vote-not-durable").expect("it is in the gallery");
+    let until = scenario.until;
+    let mut session = open(scenario).expect("it can be played");
+    while session.advance(until, u32::MAX) == netsplit_run::Progress::Violated {}
+    let text = written(&mut *session, ExportFormat::Svg).text;
+    assert!(text.contains(">RequestVote</text>") && !text.contains("faint"));
+}
+
+#[test]
 fn json_lines_hold_the_whole_trace() {
     for mut session in runs() {
         let name = session.about().name;

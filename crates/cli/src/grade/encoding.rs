@@ -18,7 +18,7 @@ impl Encoding {
         let page = match given.filter(|page| page.output_encoding() != UTF_8) {
             Some(page) => page,
             None => {
-                let (text, _, has_errors) = UTF_8.decode(bytes);
+                let (text, _, has_errors) = given.unwrap_or(UTF_8).decode(bytes);
                 if !has_errors {
                     let encoding = if text.as_bytes() == bytes { Encoding::Utf8 } else { Encoding::MarkedUtf8 };
                     return Ok((text.into_owned(), encoding));
@@ -72,6 +72,7 @@ mod tests {
             assert_eq!((read.as_str(), &encoding.write(&read)[..]), (text, &bytes[..]));
         }
         assert_eq!(Encoding::read(b"Zo\x91", Some(encoding_rs::MACINTOSH)).unwrap().0, "Zoë");
+        assert_eq!(Encoding::read(b"Z\0o\0\xeb\0", Some(encoding_rs::UTF_16LE)).unwrap().0, "Zoë");
         assert_eq!(Encoding::CodePage(WINDOWS_1252).write("é→"), b"\xe9?");
     }
 }

@@ -12,7 +12,7 @@ pub const HEIGHT: f64 = 76.0;
 
 const LAMPORT: Words = words("A number is the node's logical clock.", "数字是节点的逻辑时钟。");
 const VECTOR: Words = words("A vector counts the known events of each node.", "向量记录已知的各节点的事件数。");
-const FAINT: Words = words("A faint message has changed nothing.", "浅色的消息没有改变任何状态。");
+const FAINT: Words = words("A faint message has changed nothing shown here.", "浅色的消息没有改变这里显示的状态。");
 
 impl SpaceTimeView {
     /// The receive that the caption explains: the one under the pointer, or else the latest in view.
@@ -42,7 +42,7 @@ impl SpaceTimeView {
     pub(super) fn caption(&self, glance: &Glance, room: f64) -> Vec<Phrase> {
         let Some(snapshot) = &self.snapshots.latest else {
             let legend = self.entries().map(|count| if count == 1 { LAMPORT } else { VECTOR });
-            let legend = legend.or((self.is_busy() && self.size.y < self.screen.y).then_some(FAINT));
+            let legend = legend.or((self.fades_messages() && self.size.y < self.screen.y).then_some(FAINT));
             return Vec::from_iter(legend.map(|it| Phrase::of(glance.lang.of(it).to_owned(), Look::Note, false)));
         };
         let setter = Typesetter { names: glance.names(), lang: glance.lang };

@@ -297,10 +297,16 @@ impl SpaceTimeView {
         self.is_large && self.topic.is_none() && self.has_many_messages
     }
 
-    /// Whether a message of a busy figure has changed nothing at its receiver so far. Such messages are faint, and have no label.
+    /// Whether minor messages are faint. Not in a file, whose reader cannot ask what they did.
+    pub(super) fn fades_messages(&self) -> bool {
+        self.is_busy() && self.printed.is_none()
+    }
+
+    /// Whether a message of a busy figure has so far changed none of the rows that its receiver's lane shows. Such messages are
+    /// faint, and have no label.
     pub(super) fn is_minor(&self, flight: &Flight, trace: &Trace) -> bool {
         let is_refusal = || self.readings.content(flight.id).is_none_or(|it| it.agrees == Some(false));
-        self.is_busy()
+        self.fades_messages()
             && match trace.message(flight.id).map(|row| row.fate) {
                 Some(Fate::Delivered(event)) => !is_refusal() && self.readings.stamp(event).is_none(),
                 fate => fate == Some(Fate::InFlight),
