@@ -25,7 +25,7 @@ pub fn shelve(texts: String) {
 }
 
 /// The text of that full name, if it has been brought.
-pub(crate) fn shelved(protocol: &str, name: &str) -> &'static str {
+pub fn shelved(protocol: &str, name: &str) -> &'static str {
     let is_it = |full: &str| full.split_once('/') == Some((protocol, name));
     let found = SHELF.get().into_iter().flatten().find(|(full, _)| is_it(full));
     found.map_or("", |(_, text)| text)

@@ -5,20 +5,17 @@
 macro_rules! texts {
     ($($name:literal)*) => {
         /// The text of that name; empty if there is none, or if it has not come yet.
-        #[cfg(any(not(target_arch = "wasm32"), feature = "gallery"))]
         pub fn text(name: &str) -> &'static str {
+            // A condition and no attribute, so that every build checks what only the released page runs.
+            if cfg!(all(target_arch = "wasm32", not(feature = "gallery"))) {
+                return netsplit_run::gallery::shelved("theory", name);
+            }
             match name {
                 $($name => include_str!(concat!("texts/", $name)),)*
                 _ => "",
             }
         }
     };
-}
-
-/// The text of that name; empty if there is none, or if it has not come yet.
-#[cfg(not(any(not(target_arch = "wasm32"), feature = "gallery")))]
-pub(crate) fn text(name: &str) -> &'static str {
-    netsplit_run::gallery::shelved("theory", name)
 }
 
 texts! {
