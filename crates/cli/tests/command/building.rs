@@ -142,9 +142,9 @@ fn a_node_on_the_real_tokio_is_simulated() {
             switches.extend(["join_set", "block_in_place"]);
         }
         for switch in switches {
-            let stopped = test(switch).to_string();
+            let stopped = test(&format!("-- {switch}")).to_string();
             assert!(stopped.contains("no threads"), "{switch}: {stopped}");
         }
-        assert!(test("deadlock").to_string().contains("all tasks"));
+        assert!(test("-- deadlock").to_string().contains("all tasks"));
     }
 }
