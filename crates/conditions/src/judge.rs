@@ -242,24 +242,11 @@ impl<'a> Moment<'a> {
     fn is_kind(&self, event: EventId, row: &EventRow, test: &EventTest) -> bool {
         let trace = self.sight.trace();
         let is = |name: &Option<String>, found: &str| name.as_ref().is_none_or(|name| name == found);
-        let delivered = if let What::Deliver(id) = row.what { trace.message(id) } else { None };
-        let sent = |name: &Option<String>| {
-            let from_here = test.from.is_none_or(|from| row.node == from);
-            let fits = |to: NodeId, tag: &str| is(name, tag) && test.to.is_none_or(|wanted| wanted == to);
-            from_here && trace.sent_by(event).any(|(_, message)| fits(message.name.to, message.tag.name))
-        };
-        let received = |name: &Option<String>| {
-            delivered.is_some_and(|message| {
-                is(name, message.tag.name)
-                    && test.from.is_none_or(|from| message.name.from == from)
-                    && test.to.is_none_or(|to| message.name.to == to)
-            })
-        };
         match &test.kind {
-            Some(Kind::Deliver(name)) => received(name),
-            Some(Kind::Send(name)) => sent(name),
+            Some(Kind::Deliver(name)) => test.delivered(name, row, trace).is_some(),
+            Some(Kind::Send(name)) => test.sent(name, event, trace).next().is_some(),
             // Of any event, `from` and `to` are about the message that arrived.
-            _ if (test.from.is_some() || test.to.is_some()) && !received(&None) => false,
+            _ if (test.from.is_some() || test.to.is_some()) && test.delivered(&None, row, trace).is_none() => false,
             None => true,
             Some(Kind::Boot) => row.what == What::Boot,
             Some(Kind::Timer(name)) => matches!(row.what, What::Timer(timer) if is(name, timer)),

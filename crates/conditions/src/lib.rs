@@ -15,6 +15,7 @@ mod expr;
 mod fault_names;
 mod invariant;
 mod judge;
+mod messages;
 mod mistake;
 mod names;
 pub mod pattern;

@@ -20,6 +20,8 @@ pub mod lanes;
 mod lesson_step;
 mod marks;
 pub mod measures;
+mod message_label;
+mod message_lane;
 pub(crate) mod metrics;
 pub mod operations;
 pub mod palette;
@@ -30,6 +32,7 @@ pub mod scale;
 mod scene;
 mod signs;
 pub mod spacetime;
+pub mod subject;
 pub mod surface;
 pub mod timeline;
 pub mod window;
@@ -53,7 +56,7 @@ pub use wording::Language;
 
 use netsplit_run::{Cursor, MailNow, NodeNow, Selection, Session};
 use netsplit_sim::{Condition, EventId, MsgId, MsgName, NodeId, Prominence, Time};
-use netsplit_teaching::lesson::Direction;
+use netsplit_teaching::lesson::{Direction, Subject};
 
 /// Something under the pointer.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -173,6 +176,10 @@ impl Now {
     /// What is shown of the run. Hidden nodes are still among [`Now::nodes`], so that ids stay indices.
     pub(crate) fn direction(&self) -> &Direction {
         &self.direction
+    }
+    /// The subject of the note or the step that the run stands at.
+    pub(crate) fn subject(&self) -> Option<&Subject> {
+        self.step.as_ref().filter(|step| step.start == self.cursor).map(|step| &*step.subject)
     }
     /// Brings it up to date. True if another event is the latest one than before.
     pub fn look(&mut self, session: &dyn Session) -> bool {

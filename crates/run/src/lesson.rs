@@ -37,6 +37,8 @@ pub struct Step<C> {
     pub caption: Option<Bilingual>,
     /// What the picture shows: the lesson's `[show]`, with the step's own keys in place of those.
     pub show: Show,
+    /// What its text is about, as far as the file names that.
+    pub subject: NamedSubject<C>,
     /// The nodes to look at.
     pub look: Vec<Target>,
     /// The nodes that are marked as wrong, each with a word that says how.
@@ -69,9 +71,44 @@ impl<C> Step<C> {
     pub(crate) fn read<D, E>(self, read: &mut impl FnMut(C) -> Result<D, E>) -> Result<Step<D>, E> {
         let answer = |it: Answer<C>| Ok(Answer { text: it.text, right: read(it.right)?, explanation: it.explanation });
         let answers = self.answers.into_iter().map(answer).collect::<Result<_, E>>()?;
+        let NamedSubject { acts, rows, counts } = self.subject;
+        let acts = acts.map(|acts| acts.into_iter().map(&mut *read).collect()).transpose()?;
+        let subject = NamedSubject { acts, rows, counts };
         let until = self.until.map(read).transpose()?;
         let Step { text, caption, show, look, wrong, diagram, table, pick, deeds, lasts, rerun, .. } = self;
-        Ok(Step { text, caption, show, look, wrong, diagram, table, pick, deeds, answers, until, lasts, rerun })
+        Ok(Step {
+            text,
+            caption,
+            show,
+            subject,
+            look,
+            wrong,
+            diagram,
+            table,
+            pick,
+            deeds,
+            answers,
+            until,
+            lasts,
+            rerun,
+        })
+    }
+}
+
+/// The table `subject` of a step or a note.
+#[derive(Clone, Debug)]
+pub struct NamedSubject<C> {
+    /// Conditions that match its events. Without them, the acts follow from the condition that leads to it.
+    pub acts: Option<Vec<C>>,
+    /// Rows of cards, by their English labels.
+    pub rows: Vec<(Target, Vec<String>)>,
+    /// Quorums, each by a value or an English word of its caption.
+    pub counts: Vec<String>,
+}
+
+impl<C> Default for NamedSubject<C> {
+    fn default() -> Self {
+        NamedSubject { acts: None, rows: Vec::new(), counts: Vec::new() }
     }
 }
 

@@ -279,6 +279,7 @@ impl Stage {
         let is_same = before.as_ref().map(Rc::as_ptr) == self.lesson.as_ref().map(Rc::as_ptr);
         let lesson = state.lesson.as_ref().map(|open| &**open.lesson());
         self.fresh |= self.cluster.follow_lesson(lesson, is_same, state.ui.language);
+        self.cluster.follow_notes(state.run.notes(), session, state.ui.language);
         self.cluster.pick(state.lesson.as_ref().map(|lesson| lesson.quorums(&state.run)).unwrap_or_default());
         (self.timeline.until, self.measures.until) = (Some(state.timeline_end()), Some(state.timeline_end()));
         self.timeline.mark(&state.timeline_marks());

@@ -73,6 +73,11 @@ impl RunPicture {
         (self.kind, self.direction) = (kind, direction);
     }
 
+    /// Keeps room for all notes of a run.
+    pub fn follow_notes(&mut self, notes: &[PlacedNote], run: &dyn Session, lang: Language) {
+        self.cluster.follow_notes(notes, run, lang);
+    }
+
     /// Turns to a note, whose place is counted from 0. `run` stands at it.
     pub fn show_note(&mut self, place: usize, note: &PlacedNote, run: &dyn Session, lang: Language) {
         self.show(note.picture, note.direction.clone());
@@ -128,6 +133,18 @@ impl RunPicture {
         nodes.map(|node| &names[node.index()]).chain(self.wrong.iter().map(|(_, word)| word)).cloned().collect()
     }
 
+    /// Goes on from a note, as playing does.
+    #[cfg(test)]
+    pub fn leave_note(&mut self) {
+        (self.step, self.marked, self.wrong) = Default::default();
+    }
+
+    /// What its note or step is about.
+    #[cfg(test)]
+    pub fn subject(&self) -> std::rc::Rc<netsplit_teaching::lesson::Subject> {
+        self.step.as_ref().map(|step| step.subject.clone()).unwrap_or_default()
+    }
+
     /// The words of the tags that could be taken for another node's.
     #[cfg(test)]
     pub fn stray_tags(&self) -> Vec<String> {
@@ -135,11 +152,11 @@ impl RunPicture {
     }
 
     /// The node at a place of the picture.
-    pub fn node_at(&self, (x, y): (f64, f64)) -> Option<NodeId> {
-        match if self.kind == PictureKind::Diagram { self.diagram.hit(x, y) } else { self.cluster.hit(x, y) } {
-            Some(Thing::Node(node)) => Some(node),
-            _ => None,
-        }
+    pub fn node_at(&self, at: (f64, f64)) -> Option<NodeId> {
+        if let Some(Thing::Node(node)) = self.thing_at(at) { Some(node) } else { None }
+    }
+    pub(super) fn thing_at(&self, (x, y): (f64, f64)) -> Option<Thing> {
+        if self.kind == PictureKind::Diagram { self.diagram.hit(x, y) } else { self.cluster.hit(x, y) }
     }
 
     /// Paints the run at its cursor, if something has changed or still moves.

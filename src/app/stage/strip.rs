@@ -166,6 +166,7 @@ pub(crate) fn paint(state: &State, palette: &Palette) -> Option<Surface> {
     }
     let mut figure = canvas::detached(FIGURE, ratio, &palette.surface)?;
     let mut picture = RunPicture::default();
+    picture.follow_notes(notes, &*session, language);
     for (place, (note, heading)) in notes.iter().zip(&headings).enumerate() {
         session.fast_forward(note.at);
         // As on the page, a picture that somebody has chosen stays until a note asks for another.

@@ -7,6 +7,7 @@
 //! past is added here from the trace, such as a ruler's earlier moments (`ruler_history.rs`) and the messages of
 //! each phase (`phase_history.rs`).
 
+mod act;
 mod arrows;
 mod clients;
 mod crashed;
@@ -26,6 +27,7 @@ mod ruler_history;
 mod telling;
 mod tone;
 
+pub use act::Act;
 pub use arrows::arrows;
 pub use clients::{Clients, server_count};
 pub use crashed::BeforeCrashes;
@@ -34,7 +36,7 @@ pub use inbox::{Stack, WAITS_AT, inboxes};
 pub use logs::{LogCell, LogRow, Logs, Read};
 use netsplit_protocols::any::{AnyRecording, AnyWorld, Described, Invoked};
 use netsplit_run::state::tree;
-use netsplit_run::{MailNow, OpNow, Recorded, Session};
+use netsplit_run::{OpNow, Recorded, Session};
 use netsplit_sim::card::{Card, Content, Item, Quorum, Row, RowKind, words};
 use netsplit_sim::{EventId, MsgId, NodeId, OpId, Span, Time};
 pub use no_effect::NoEffect;
@@ -139,6 +141,17 @@ pub fn requests(session: &dyn Session) -> Vec<Request> {
     requests_at(session, &current_request::by_node(recording, session.names().len()))
 }
 
+/// The request that an event has invoked, as it stands at the cursor.
+pub fn request_of(session: &dyn Session, event: EventId) -> Option<Request> {
+    let mut by_node = vec![None; session.names().len()];
+    recording(session)?.operations(&mut |Invoked { id, node, invoked, .. }| {
+        if invoked.0 == event {
+            by_node[node.index()] = Some(id);
+        }
+    });
+    requests_at(session, &by_node).pop()
+}
+
 /// The requests with these numbers, by node, as they stand at the cursor.
 fn requests_at(session: &dyn Session, current: &[Option<OpId>]) -> Vec<Request> {
     let (mut all, names) = (Vec::new(), session.names());
@@ -190,11 +203,11 @@ pub fn sent(session: &dyn Session, events: Range<u32>, see: &mut dyn FnMut(MsgId
 
 /// What an honest sender would have said instead of a lie, or what a damaged message said at first. Nothing for an old
 /// message that a liar repeats. It replays from the nearest checkpoint, so keep the result.
-pub fn truth(session: &dyn Session, lie: &MailNow) -> Option<Content> {
+pub fn truth(session: &dyn Session, lie: MsgId) -> Option<Content> {
     let (recording, mut found) = (recording(session)?, None);
-    let cause = recording.trace().message(lie.id)?.cause.0;
+    let cause = recording.trace().message(lie)?.cause.0;
     recording.contents(cause..cause + 1, &mut |sent, message, truth| {
-        if sent.id == lie.id {
+        if sent.id == lie {
             found = if sent.lie { truth.map(|it| content(session, it)) } else { Some(content(session, message)) };
         }
     });

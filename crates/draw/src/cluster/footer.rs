@@ -50,7 +50,7 @@ impl ClusterView {
                 footer.services.shared_sort();
             }
         }
-        let clients = Clients::of(glance.session, self.subject, !glance.now.wrong.is_empty());
+        let clients = Clients::of(glance.session, self.selected, !glance.now.wrong.is_empty());
         let (scene, height) = Scene::footer(&self.footer.services, &clients, self.size, &self.setting(glance), glance);
         self.footer.scene = scene;
         if std::mem::replace(&mut self.footer.height, height) != height && self.arrived.is_none() {

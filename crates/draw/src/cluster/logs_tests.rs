@@ -46,6 +46,7 @@ fn logs_show_their_end_or_the_wrong_index_in_groups_and_without_overlaps() {
             planned: &partition.groups,
             selected: None,
             picked: &[],
+            subject: None,
             symbols: &[],
             lang,
             past: Past::default(),

@@ -2,12 +2,12 @@
 //! step back show them too.
 
 use super::captions::{Caption, Placer};
-use super::lanes::Lane;
 use super::messages::{doom, is_lost};
-use super::pills::in_words;
 use super::{ClusterView, Detail};
 use crate::Glance;
 use crate::geometry::{Rect, point};
+use crate::message_label::in_words;
+use crate::message_lane::Lane;
 use crate::phrase::{Look, Phrase, Typesetter, name_beside};
 use netsplit_analysis::picture;
 use netsplit_protocols::picture::first_value;
@@ -99,6 +99,9 @@ impl ClusterView {
         let lost = recent.filter(|(id, row)| row.ends >= since && is_lost(glance, *id, row));
         let mut lost: Vec<_> =
             lost.filter(|(_, row)| self.direction.shows_type(row.tag.name)).map(|(id, row)| (id, *row)).collect();
+        if let Some(subject) = glance.now.subject() {
+            lost.retain(|(id, _)| !subject.is_complete && !subject.has_message(*id));
+        }
         // A node that is down has its own cross.
         lost.retain(|(_, row)| row.fate != Fate::NobodyThere || (self.lesson.is_some() && self.scene.is_none()));
         // A cut link has its break where the cross would be.

@@ -1,9 +1,9 @@
 //! Messages in the cluster view: their positions, and a stream on each link when they are too
 //! fast to follow.
 
-use super::lanes::Lane;
 use crate::Glance;
 use crate::geometry::Point;
+use crate::message_lane::Lane;
 use netsplit_analysis::picture::WAITS_AT;
 use netsplit_run::MailNow;
 use netsplit_run::by_hand::is_by_hand;
@@ -170,7 +170,7 @@ impl MessageLayer {
 
 /// The message that the latest event has delivered, while the run is paused. Without it, a still picture would show an effect
 /// and not its cause. Once time has passed, it gives way to messages in flight.
-pub fn just_arrived(glance: &Glance) -> Option<MailNow> {
+fn just_arrived(glance: &Glance) -> Option<MailNow> {
     let (trace, cursor, direction) = (glance.session.trace(), glance.now.cursor(), glance.now.direction());
     // It would look like one that still waits.
     if is_by_hand(glance.session) {

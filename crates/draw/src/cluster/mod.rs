@@ -7,24 +7,26 @@
 //! the start (`planned.rs`). A partition is cut between the seats (`division.rs`), and a quorum is drawn round them (`quorums.rs`).
 //! The rim of cards depends on the number of nodes alone as long as it fits. The room that the data needs only grows during a run,
 //! so cards keep their size. A lesson is measured ahead, so there they have that room from the first step (`lesson_layout.rs`).
+//! So are notes (`notes_layout.rs`).
 //!
 //! In a program's test, all nodes but the servers are in `footer.rs`.
 //!
 //! `gallery_tests.rs` lays out every scenario and every step of every lesson.
 
 mod annotations;
+mod backdrop;
 mod boxes;
 mod captions;
 mod cards;
 mod division;
 mod footer;
-mod lanes;
 mod layout;
 mod lesson_layout;
 mod links;
 mod losses;
 mod messages;
 mod node_box;
+mod notes_layout;
 mod own_picture;
 mod paint;
 mod pills;
@@ -38,18 +40,19 @@ mod typeset;
 mod zoom;
 
 use super::geometry::{Point, Rect, point};
+use super::message_lane::Lane;
 use super::metrics::Font;
 use super::scene::{SEAT, Scene};
-use super::{Glance, Language, Shown, Thing};
+use super::subject::SubjectLayer;
+use super::{Glance, Language, LessonStep, Shown, Thing};
 use captions::Caption;
 use cards::CardLayer;
 use footer::Footer;
-use lanes::Lane;
 use layout::{Demand, Detail};
 use lesson_layout::LessonLayout;
 use links::Links;
 use losses::Losses;
-use messages::MessageLayer;
+use messages::{MessageLayer, Spot};
 use netsplit_analysis::picture::{self, Partition, PictureHistory, Symbol};
 use netsplit_protocols::Arrows;
 use netsplit_run::by_hand::is_by_hand;
@@ -58,6 +61,7 @@ use netsplit_sim::card::Quorum;
 use netsplit_sim::{NodeId, Topology};
 use netsplit_teaching::lesson::Direction;
 use node_box::NodeBox;
+use notes_layout::NotesLayout;
 use pills::{Labelled, PillLayer};
 use sides::Sides;
 use std::collections::BTreeMap;
@@ -120,7 +124,7 @@ pub struct ClusterView {
     arrows: Option<Arrows>,
     arrows_caption: Option<Caption>,
     /// The selected node, which the arrows are about.
-    subject: Option<NodeId>,
+    selected: Option<NodeId>,
     /// What the data was last read for.
     read: Option<(Cursor, u64, Language, Shown)>,
     mail: MessageLayer,
@@ -139,6 +143,10 @@ pub struct ClusterView {
     /// What a lesson shows of the run.
     direction: Direction,
     lesson: Option<LessonLayout>,
+    notes: NotesLayout,
+    /// The step or the note that the data was read for.
+    step: Option<LessonStep>,
+    subject: SubjectLayer,
     /// The boxes of the words between the nodes. Lines pass behind them.
     words: Vec<Rect>,
     zoom: Zoom,
@@ -208,6 +216,17 @@ impl ClusterView {
         }
     }
 
+    /// Reads everything anew for another step or note.
+    fn follow_step(&mut self, glance: &Glance) {
+        if self.step == glance.now.step {
+            return;
+        }
+        (self.step, self.read) = (glance.now.step.clone(), None);
+        if self.step.is_some() && self.lesson.is_none() {
+            self.arrive_at_note();
+        }
+    }
+
     /// What of the picture is at a place of the canvas.
     pub fn under(&self, x: f64, y: f64) -> (f64, f64) {
         let Point { x, y } = self.zoom.under(point(x, y).times(1.0 / self.scale()));
@@ -238,6 +257,7 @@ impl ClusterView {
             self.layout(self.canvas.x, self.canvas.y, glance.session);
         }
         self.follow_direction(glance);
+        self.follow_step(glance);
         self.editing = glance.editing;
         let gently = !glance.calm && !self.mail.hurried;
         let changed = self.read_data(glance, gently);
@@ -268,6 +288,10 @@ impl ClusterView {
             // The inboxes show them, and in a column their lines would only cross.
             mail.spots.retain(|spot| glance.hover == Some(Thing::Message(spot.id, spot.name)));
         }
+        if let Some(subject) = glance.now.subject() {
+            let stands_back = |spot: &Spot| subject.is_complete && spot.has_arrived;
+            mail.spots.retain(|spot| !subject.has_message(spot.id) && !stands_back(spot));
+        }
         self.mail = mail;
         let room = self.room();
         let mut obstacles = self.obstacles();
@@ -294,6 +318,9 @@ impl ClusterView {
         self.find_losses(glance, &obstacles);
         obstacles.extend(self.losses.all.iter().flat_map(|loss| &loss.label).map(|it| it.rect));
         self.pills.frame(glance, if self.editing { &[] } else { &self.mail.spots }, labelled, room, obstacles);
+        if moving {
+            self.subject = SubjectLayer::of(self, glance);
+        }
         moving
     }
 
@@ -304,12 +331,12 @@ impl ClusterView {
         let same = |(at, hash, lang, shown): &(Cursor, u64, Language, Shown)| {
             (*at, *hash, *lang, shown) == (cursor, session.hash(), glance.lang, &glance.asked.shown)
         };
-        let subject = if let Some(Selection::Node(node)) = glance.selection { Some(node) } else { None };
+        let selected = if let Some(Selection::Node(node)) = glance.selection { Some(node) } else { None };
         let is_marked_alike = self.wrong == glance.now.wrong && self.caption == glance.now.caption;
-        if self.subject == subject && is_marked_alike && self.read.as_ref().is_some_and(same) {
+        if self.selected == selected && is_marked_alike && self.read.as_ref().is_some_and(same) {
             return false;
         }
-        (self.subject, self.wrong) = (subject, glance.now.wrong.clone());
+        (self.selected, self.wrong) = (selected, glance.now.wrong.clone());
         self.caption.clone_from(&glance.now.caption);
         if self.read.as_ref().is_some_and(|(before, ..)| cursor.events < before.events) {
             self.pills.forget();
@@ -317,7 +344,7 @@ impl ClusterView {
         self.read = Some((cursor, session.hash(), glance.lang, glance.asked.shown.clone()));
         let first = self.cards.nodes.is_empty() && self.demand == Demand::default();
         let had_arrows = self.arrows.is_some();
-        self.arrows = self.scene.is_none().then(|| picture::arrows(session, subject)).flatten();
+        self.arrows = self.scene.is_none().then(|| picture::arrows(session, selected)).flatten();
         self.cards.read(glance, &self.outside, self.arrows.as_ref());
         self.read_partition(session, (gently && !first).then_some(glance.wall_ms));
         self.read_footer(glance);
@@ -405,7 +432,8 @@ impl ClusterView {
         let pointer = point(x, y);
         let message = || self.message_at(pointer).filter(|_| !self.editing);
         let in_scene = || self.scene.as_ref()?.hit(pointer, FINGER);
-        self.node_at(pointer).or_else(in_scene).or_else(message).or_else(|| self.link_at(pointer))
+        let told = || self.subject.hit(pointer, NEAR).filter(|_| !self.editing);
+        self.node_at(pointer).or_else(told).or_else(in_scene).or_else(message).or_else(|| self.link_at(pointer))
     }
     fn node_at(&self, pointer: Point) -> Option<Thing> {
         let slack = if self.detail == Detail::Discs { NEAR.min(self.radius() * 0.5 + 3.0) } else { 1.0 };
@@ -455,7 +483,12 @@ impl ClusterView {
     /// What nothing should cover on the canvas.
     pub fn obstacles_on_canvas(&self) -> Vec<Rect> {
         let pills = self.pills.pills.iter().map(|pill| pill.rect);
-        self.obstacles().into_iter().chain(pills).map(|rect| self.rect_on_canvas(rect)).collect()
+        self.obstacles()
+            .into_iter()
+            .chain(pills)
+            .chain(self.subject.obstacles())
+            .map(|rect| self.rect_on_canvas(rect))
+            .collect()
     }
     /// The seats of all nodes but one, on the canvas.
     pub fn other_seats(&self, node: NodeId) -> Vec<Rect> {

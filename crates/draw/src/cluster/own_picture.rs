@@ -53,8 +53,9 @@ impl ClusterView {
             requests: self.cards.nodes.iter().map(NodeData::request).collect(),
             partition: &self.groups,
             planned: &self.planned,
-            selected: self.subject,
+            selected: self.selected,
             picked: &self.picked,
+            subject: glance.now.subject(),
             symbols: &self.symbols,
             lang: glance.lang,
             caption: (!self.direction.has_caption()).then_some(if glance.now.is_told {

@@ -7,17 +7,17 @@
 //! The pills of one lane stand on it in the order of their messages, in their short form if need be. The messages that a
 //! lesson's text names come first.
 
-use super::messages::{Spot, just_arrived};
+use super::messages::Spot;
 use crate::geometry::{Point, Rect, point};
-use crate::metrics::Font;
-use crate::phrase::{Look, Phrase, Typesetter, name_beside};
+use crate::message_label::{self, Wording};
+use crate::phrase::Phrase;
 use crate::{Glance, Thing};
-use netsplit_analysis::picture::diagram::is_client;
 use netsplit_analysis::picture::{self, tone};
 use netsplit_protocols::picture::first_value;
 use netsplit_run::Selection;
 use netsplit_sim::MsgId;
-use netsplit_sim::card::{Content, Item, words};
+use netsplit_sim::card::Content;
+use netsplit_teaching::lesson::subject::Said;
 use netsplit_text::{CollectMap, SharedSort};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -27,8 +27,6 @@ const HEIGHT: f64 = 28.0;
 pub const PADDING: f64 = 9.0;
 /// The room for the arrow at the end that a pill travels toward.
 pub const ARROW: f64 = 10.0;
-/// The room for a message's content in the long and the short form of a pill.
-const ROOM: (f64, f64) = (190.0, 130.0);
 /// The distance that a pill keeps from others and from nodes.
 const CLEAR: f64 = 3.0;
 /// The edge of a pill is at most so far from its message...
@@ -66,14 +64,6 @@ pub struct Pill {
     pub agrees: Option<bool>,
     /// Whether it stands in line with others, in place of its marker.
     pub is_in_line: bool,
-}
-
-/// What a message in flight says.
-struct Said {
-    content: Content,
-    /// Whether it was a lie when it was read: a message can be damaged on its way.
-    lie: bool,
-    truth: Option<Content>,
 }
 
 /// All labels of messages.
@@ -119,7 +109,7 @@ impl PillLayer {
                 self.alike.extend(is_repeated.then_some(*spot));
                 continue;
             }
-            let pill = |spot: &Spot, long: bool| self.said[&spot.id].pill(spot, glance, long, which);
+            let pill = |spot: &Spot, long: bool| pill(&self.said[&spot.id], spot, glance, long, which);
             if let Some(line) = self.line_up(spot, &wanted, &pill, room, &obstacles) {
                 obstacles.extend(line.iter().map(|pill| pill.rect));
                 self.pills.extend(line);
@@ -156,8 +146,12 @@ impl PillLayer {
     /// Those of `spots` that should have a pill, the most important first.
     fn wanted<'a>(&self, glance: &Glance, mut spots: Vec<&'a Spot>, which: Labelled, is_narrow: bool) -> Vec<&'a Spot> {
         let (step, chosen) = (glance.now.step.as_ref(), |spot: &Spot| is_chosen(glance, spot));
-        let by_type = |spot: &Spot| step.is_some_and(|step| step.names_type(spot.tag.name));
-        let by_value = |spot: &Spot| step.is_some_and(|step| step.names_value(&self.said[&spot.id].content.items));
+        if glance.now.subject().is_some_and(|subject| subject.is_complete) {
+            spots.retain(|spot| chosen(spot));
+        }
+        let by_type = |spot: &Spot| step.is_some_and(|step| step.mentions.has_type(spot.tag.name));
+        let by_value =
+            |spot: &Spot| step.is_some_and(|step| step.mentions.has_value(&self.said[&spot.id].content.items));
         let is_named = |spot: &Spot| by_type(spot) || by_value(spot);
         let only_heartbeats = which != Labelled::Values && spots.iter().all(|spot| self.is_quiet(spot));
         spots.retain(|spot| !(spot.has_arrived && self.is_quiet(spot)));
@@ -248,7 +242,7 @@ impl PillLayer {
 
     fn read(&mut self, glance: &Glance, spots: &[&Spot]) {
         let spot = |id: MsgId| spots.binary_search_by_key(&id, |spot| spot.id).ok().map(|nth| spots[nth]);
-        self.said.retain(|id, said| spot(*id).is_some_and(|spot| spot.lie == said.lie));
+        self.said.retain(|id, said| spot(*id).is_some_and(|spot| spot.lie == said.is_lie));
         if self.said.len() == spots.len() {
             return;
         }
@@ -260,14 +254,12 @@ impl PillLayer {
                 contents.entry(id).or_insert(content);
             });
         }
-        let arrived = just_arrived(glance);
         for spot in spots {
             self.said.entry(spot.id).or_insert_with(|| {
-                let mail = glance.now.mail().iter().chain(&arrived).find(|mail| spot.lie && mail.id == spot.id);
-                let truth = mail.and_then(|mail| picture::truth(glance.session, mail));
+                let truth = if spot.lie { picture::truth(glance.session, spot.id) } else { None };
                 let mut content = contents.remove(&spot.id).unwrap_or_default();
                 glance.now.direction().trim(&mut content.items);
-                Said { content, lie: spot.lie, truth }
+                Said { content, is_lie: spot.lie, truth }
             });
         }
     }
@@ -275,12 +267,6 @@ impl PillLayer {
 
 fn is_chosen(glance: &Glance, spot: &Spot) -> bool {
     glance.selection == Some(Selection::Message(spot.name)) || glance.hover == Some(Thing::Message(spot.id, spot.name))
-}
-
-/// Whether it answers a client in a lesson whose text does not name its type. That name would mean nothing to the reader.
-fn is_plain_answer(glance: &Glance, spot: &Spot) -> bool {
-    let Some(step) = &glance.now.step else { return false };
-    !step.names_type(spot.tag.name) && is_client(glance.session, spot.name.to)
 }
 
 impl Pill {
@@ -293,94 +279,18 @@ impl Pill {
     }
 }
 
-impl Said {
-    /// Its pill, right on the message. Nothing if the short form would be cut.
-    fn pill(&self, spot: &Spot, glance: &Glance, long: bool, which: Labelled) -> Option<Pill> {
-        let has_figures = which != Labelled::Values || is_chosen(glance, spot);
-        let phrase = Some(self.phrase(spot, glance, long, has_figures)).filter(|phrase| long || !phrase.is_cut)?;
-        let rect = Rect { middle: spot.at, size: point(phrase.width + 2.0 * PADDING + ARROW, HEIGHT) };
-        Some(Pill { spot: *spot, rect, phrase, agrees: self.content.agrees, is_in_line: false })
-    }
-
-    /// The name and the content. The short form has only the data, or else only the name.
-    fn phrase(&self, spot: &Spot, glance: &Glance, long: bool, has_figures: bool) -> Phrase {
-        let typesetter = Typesetter { names: glance.names(), lang: glance.lang };
-        let room = if long { ROOM.0 } else { ROOM.1 };
-        let sign = |agrees: bool, text: &str| {
-            // Without its figures, an answer needs its name only if the text uses that.
-            let is_plain = !has_figures
-                && !text.is_empty()
-                && !glance.now.step.as_ref().is_some_and(|it| it.names_type(spot.tag.name));
-            let plain =
-                if agrees { netsplit_text::words("yes", "同意") } else { netsplit_text::words("no", "拒绝") };
-            let text = if is_plain { glance.lang.of(plain) } else { text };
-            Phrase::of(text.to_owned(), if agrees { Look::Yes } else { Look::Refusal }, false)
-        };
-        let is_data = |item: &Item| matches!(item, Item::Value(_) | Item::Vector(_) | Item::Refusal(_));
-        let has_data = self.content.items.iter().flat_map(Item::parts).any(is_data);
-        let is_plain_answer = is_plain_answer(glance, spot);
-        let named = !has_data || (long && !is_plain_answer);
-        // Of a lie, show the items that are forged.
-        let honest = |item: &&_| self.truth.as_ref().is_some_and(|truth| truth.items.contains(item));
-        let forged: Vec<_> = self.content.items.iter().filter(|item| !honest(item)).cloned().collect();
-        let mut shown = if forged.is_empty() { self.content.items.clone() } else { forged };
-        shown.retain(|item| has_figures || self.lie || item.parts().iter().any(is_data));
-        let content = if long || !named || self.lie {
-            typesetter.fitted(&shown, 0, false, None, room)
-        } else {
-            Phrase::default()
-        };
-        let name = if named { in_words(name_beside(spot.tag.name, &content)) } else { String::new() };
-        let name = Font::SmallStrong.shortened(&name, ROOM.0);
-        let mut phrase = match self.content.agrees {
-            Some(true) if named && is_plain_answer => {
-                Phrase::of(glance.lang.of(netsplit_text::words("ok", "成功")).to_owned(), Look::Yes, false)
-            }
-            Some(agrees) => sign(agrees, &name),
-            None if named => Phrase::of(name, Look::Name, false),
-            None => Phrase::default(),
-        };
-        phrase.append(content);
-        let remark = |text, look| Phrase::of(glance.lang.of(text).to_owned(), look, false);
-        if self.lie {
-            let said = std::mem::replace(&mut phrase, remark(words("Lie:", "谎言："), Look::Warning));
-            phrase.append(said);
-        }
-        if let Some(truth) = &self.truth {
-            phrase.append(remark(words("instead of", "实为"), Look::Warning));
-            let differing: Vec<_> = truth.items.iter().filter(|it| !self.content.items.contains(it)).cloned().collect();
-            truth
-                .agrees
-                .filter(|_| truth.agrees != self.content.agrees)
-                .into_iter()
-                .for_each(|it| phrase.append(sign(it, "")));
-            phrase.append(typesetter.fitted(
-                if differing.is_empty() { &truth.items } else { &differing },
-                0,
-                false,
-                None,
-                ROOM.1,
-            ));
-        }
-        phrase
-    }
-}
-
-/// A name from a program as words: `Hand on` for `HandOn`.
-pub fn in_words(name: &str) -> String {
-    let letters: Vec<char> = name.chars().collect();
-    let is_lower = |nth: usize| letters.get(nth).is_some_and(char::is_ascii_lowercase);
-    let mut text = String::new();
-    for (nth, letter) in letters.iter().enumerate() {
-        match letter {
-            'A'..='Z' if nth > 0 && is_lower(nth - 1) && is_lower(nth + 1) => {
-                text.extend([' ', letter.to_ascii_lowercase()]);
-            }
-            '_' => text.push(' '),
-            _ => text.push(*letter),
-        }
-    }
-    text
+/// The pill of a message, right on it. Nothing if the short form would be cut.
+fn pill(said: &Said, spot: &Spot, glance: &Glance, long: bool, which: Labelled) -> Option<Pill> {
+    let has_figures = which != Labelled::Values || is_chosen(glance, spot);
+    let phrase = message_label::phrase(said, spot.tag, spot.name.to, glance, Wording { is_long: long, has_figures });
+    let rect = Rect { middle: spot.at, size: point(phrase.width + 2.0 * PADDING + ARROW, HEIGHT) };
+    (long || !phrase.is_cut).then_some(Pill {
+        spot: *spot,
+        rect,
+        phrase,
+        agrees: said.content.agrees,
+        is_in_line: false,
+    })
 }
 
 /// The free place in `room` for the middle of a box that is nearest to `wanted`, with a liking for where it was `last`.
@@ -420,12 +330,6 @@ pub fn nearest_free(
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn a_name_is_written_as_words() {
-        let names = ["HandOn", "RequestVoteReply", "read_ok", "pre-prepare", "P1a", "GetTS"];
-        assert_eq!(names.map(in_words), ["Hand on", "Request vote reply", "read ok", "pre-prepare", "P1a", "GetTS"]);
-    }
 
     #[test]
     fn a_pill_rides_on_its_message_and_gives_way() {

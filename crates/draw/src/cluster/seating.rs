@@ -73,7 +73,7 @@ impl ClusterView {
         let votes = self.cards.nodes.iter().any(|data| data.quorum_size.is_some());
         let is_planned = !self.planned.is_empty();
         let needs_captions = self.needs_captions || has_quorums || votes || self.arrows.is_some() || is_planned;
-        let moves = outgrown || needs_captions != self.needs_captions;
+        let moves = std::mem::take(&mut self.notes.needs_seats) || outgrown || needs_captions != self.needs_captions;
         (self.demand, self.needs_captions) = (demand, needs_captions);
         if let Some(before) = self.arrived.take() {
             return self.receive(&before, glance, gently);

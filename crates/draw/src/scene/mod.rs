@@ -27,11 +27,12 @@ pub(crate) use shape::{Colour, Pen, Shape};
 
 use super::Thing;
 use super::geometry::{Point, Rect, point};
+use super::message_lane::Lane;
 use super::metrics::Font;
 use super::phrase::HEIGHT;
 use super::surface::Align;
 use netsplit_protocols::picture::{Body, Picture};
-use netsplit_sim::{MsgId, MsgName, NodeId};
+use netsplit_sim::{EventId, MsgId, MsgName, NodeId};
 use std::collections::BTreeMap;
 
 /// The room round everything, in pixels.
@@ -66,6 +67,10 @@ pub(crate) struct Scene {
     pub inlets: Vec<(NodeId, Rect)>,
     /// The messages in flight and their places, if the scene draws them itself.
     pub messages: Option<Vec<OwnMessage>>,
+    /// The ways of a subject's messages, if it has a time axis. The subject's layer draws them, and finds the ways of all others.
+    pub ways: Vec<(MsgId, Lane)>,
+    /// The same for the places of a subject's events.
+    pub events: Vec<(EventId, Rect)>,
     /// Where a click means a node, beside its seat.
     pub targets: Vec<(NodeId, Rect)>,
     /// The place of the tag on a wrong node, if the layout decides that. Without a place it has only its outline.

@@ -70,5 +70,9 @@ fn arrivals(ruler: &Ruler, glance: &Glance) -> Vec<MessageRow> {
         ruler.gauge == Some(Gauge::Offset)
             || links.iter().any(|(from, to)| *to == row.name.to && from.is_none_or(|it| it == row.name.from))
     };
-    sent.map(|(_, row)| *row).filter(|row| row.ends >= ruler.start() && is_meant(row)).collect()
+    let is_told = |id| glance.now.subject().is_some_and(|subject| subject.has_message(id));
+    sent.filter(|(id, _)| !is_told(*id))
+        .map(|(_, row)| *row)
+        .filter(|row| row.ends >= ruler.start() && is_meant(row))
+        .collect()
 }

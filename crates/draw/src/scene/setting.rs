@@ -8,7 +8,9 @@ use crate::wording::Language;
 use netsplit_analysis::picture::{Partition, Symbol};
 use netsplit_run::NodeNow;
 use netsplit_sim::card::{Item, Quorum, Row};
-use netsplit_sim::{Condition, NodeId};
+use netsplit_sim::{Condition, MsgId, NodeId};
+use netsplit_teaching::lesson::Subject;
+use netsplit_teaching::lesson::subject::Message;
 
 /// The height of a node with its symbol, and its least width, in pixels.
 pub const SEAT: f64 = 44.0;
@@ -33,6 +35,8 @@ pub(crate) struct Setting<'a> {
     pub selected: Option<NodeId>,
     /// The quorums that the reader of a lesson picks. It is not by node.
     pub picked: &'a [Quorum],
+    /// What the note that the run stands at is about. It outranks the saving of room.
+    pub subject: Option<&'a Subject>,
     pub symbols: &'a [Symbol],
     pub lang: Language,
     pub past: Past,
@@ -48,6 +52,10 @@ impl Setting<'_> {
     /// Whether a node is in the picture.
     pub fn shows(&self, node: NodeId) -> bool {
         node.index() < self.names.len() && !self.hidden.contains(&node)
+    }
+    /// A message, if the subject has it.
+    pub fn told(&self, id: MsgId) -> Option<&Message> {
+        self.subject?.messages().find(|message| message.id == id)
     }
     /// The nodes in the picture that pass a test.
     pub fn shown(&self, test: impl Fn(NodeId) -> bool) -> Vec<NodeId> {

@@ -135,6 +135,10 @@ impl SpaceTimeView {
             self.rows.flights.retain(|flight| is_shown(flight.id));
             self.rows.leaving.retain(|leaving| is_shown(leaving.id));
         }
+        if let Some(subject) = self.told(glance) {
+            self.rows.flights.retain(|flight| !subject.has_message(flight.id));
+            self.rows.leaving.retain(|leaving| !subject.has_message(leaving.id));
+        }
         // They stand for messages of any type.
         if glance.now.direction().chooses_messages() {
             self.rows.bridges.clear();

@@ -13,6 +13,7 @@
 
 mod activity;
 mod area;
+mod backdrop;
 mod bridges;
 mod caption;
 mod clocks;
@@ -44,6 +45,7 @@ use super::folds::Folds;
 use super::geometry::{Point, point};
 use super::lanes::Lanes;
 use super::ruler::AXIS;
+use super::subject::SubjectLayer;
 use super::window::Window;
 use super::{Glance, Thing, phrase};
 use clocks::{Merge, Pair};
@@ -119,6 +121,9 @@ pub struct SpaceTimeView {
     snapshots: Snapshots,
     pair: Option<Pair>,
     merge: Option<Merge>,
+    subject: SubjectLayer,
+    /// What the subject was laid out for.
+    subject_basis: Option<backdrop::Basis>,
 }
 
 /// The heights that lanes can have...
@@ -316,6 +321,7 @@ impl SpaceTimeView {
         let lit = Cone::wanted(glance, self.playing).filter(|_| is_wanted && self.pair.is_none());
         self.cone = lit.map(|event| Cone::of(event, trace, self.cone.take()));
         self.crossing.find(glance);
+        self.lay_out_subject(glance, has_read);
         gliding || has_read || (self.topic.is_some() && self.window.scale != scale)
     }
 

@@ -3,19 +3,16 @@
 //! A text is the box round its letters. A shape that was painted before it does no harm where a solid background lies between the
 //! two. A halo is no such background: the line still shows between the letters.
 
-use super::recording::{Form, Recording, Segment, Shape, Text};
-use crate::geometry::{Point, Rect, point};
+use super::outline::{Outlined, SOLID, STEP};
+use super::recording::{Form, Recording, Text};
+use crate::geometry::{Point, Rect};
 use crate::palette::Ink;
 use std::fmt;
 
 /// A line or a shape with less contrast to the picture's background is a tint or a grid, and a text can be read across it.
 const FAINT: f64 = 1.3;
-/// A fill of this opacity hides what lies below it.
-const SOLID: f64 = 0.85;
 /// A line that comes nearer to a letter touches it, in pixels.
 const CLEARANCE: f64 = 0.25;
-/// Paths are looked at in steps of so many pixels.
-const STEP: f64 = 1.0;
 
 /// Why a text cannot be read.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -41,15 +38,6 @@ impl fmt::Display for Flaw {
     }
 }
 
-/// A shape with its path as straight lines.
-struct Outlined<'a> {
-    shape: &'a Shape,
-    /// A list of corners for each part of the path.
-    parts: Vec<Vec<Point>>,
-    bounds: Rect,
-    is_faint: bool,
-}
-
 impl Recording {
     /// Its texts, from back to front.
     pub fn texts(&self) -> impl Iterator<Item = &str> {
@@ -58,7 +46,7 @@ impl Recording {
 
     /// The first flaw of each text, with the middle of that text.
     pub fn flaws(&self, background: &Ink) -> Vec<(Flaw, Point)> {
-        let all: Vec<Outlined> = self.shapes.iter().map(|shape| Outlined::of(shape, background)).collect();
+        let all: Vec<Outlined> = self.shapes.iter().map(Outlined::of).collect();
         let picture = Rect::from_corner(Point::default(), self.size);
         let mut found = Vec::new();
         for (place, it) in all.iter().enumerate() {
@@ -73,7 +61,7 @@ impl Recording {
             let flaw = if is_shortened(&text.text) || !is_inside(room) || !is_inside(picture) {
                 Some(Flaw::Cut(text.text.clone()))
             } else {
-                disturbance(text, &all, place)
+                disturbance(text, &all, place, background)
             };
             found.extend(flaw.map(|flaw| (flaw, it.bounds.middle)));
         }
@@ -87,11 +75,12 @@ fn is_shortened(text: &str) -> bool {
 }
 
 /// The first other shape that disturbs the text at `place`.
-fn disturbance(text: &Text, all: &[Outlined], place: usize) -> Option<Flaw> {
+fn disturbance(text: &Text, all: &[Outlined], place: usize, background: &Ink) -> Option<Flaw> {
     let letters = all[place].bounds;
     let near: Vec<usize> = (0..all.len()).filter(|it| *it != place && all[*it].bounds.overlaps(letters)).collect();
     for &index in &near {
         let other = &all[index];
+        let is_faint = background.mix(&other.shape.ink, other.shape.opacity).contrast(background) < FAINT;
         let shows = |at: &Point| {
             let mut between = near.iter().filter(|it| (index + 1..place).contains(it));
             other.shape.clip.is_none_or(|clip| clip.contains(*at)) && !between.any(|it| all[*it].hides(*at))
@@ -104,7 +93,7 @@ fn disturbance(text: &Text, all: &[Outlined], place: usize) -> Option<Flaw> {
                 shared.any(|at| shows(&at)).then(|| Flaw::OnText(name(), below.text.clone()))
             }
             Form::Text(_) => None,
-            Form::Stroke(stroke) if stroke.is_strike || (other.is_faint && index < place) => None,
+            Form::Stroke(stroke) if stroke.is_strike || (is_faint && index < place) => None,
             Form::Stroke(stroke) => {
                 let reach = letters.grown(stroke.width / 2.0 + CLEARANCE);
                 // The line's edge touches the letters there.
@@ -112,11 +101,10 @@ fn disturbance(text: &Text, all: &[Outlined], place: usize) -> Option<Flaw> {
                 other.points_within(reach).iter().any(|at| shows(&touched(at))).then(|| Flaw::Crossed(name()))
             }
             Form::Fill(_) => {
-                let is_veil = other.shape.opacity < SOLID && other.is_faint;
+                let is_veil = other.shape.opacity < SOLID && is_faint;
                 let covers = |at: &Point| other.encloses(*at) && shows(at);
                 // An earlier fill is the text's background, unless its edge runs through the letters.
-                let is_background =
-                    index < place && (other.is_faint || points_in(letters).all(|at| other.encloses(at)));
+                let is_background = index < place && (is_faint || points_in(letters).all(|at| other.encloses(at)));
                 (!is_veil && !is_background && points_in(letters).any(|at| covers(&at))).then(|| Flaw::Covered(name()))
             }
         };
@@ -137,104 +125,10 @@ fn points_in(rect: Rect) -> impl Iterator<Item = Point> {
     (0..=columns).flat_map(move |column| (0..=rows).map(move |row| at(column, row)))
 }
 
-/// The box round a text's letters. The shares of the font's size are Inter's, and those of usual Chinese fonts.
-fn letters_of(text: &Text) -> Rect {
-    let is_chinese = text.text.chars().any(|letter| letter >= '\u{2e80}');
-    let has_descenders = text.text.contains(['g', 'j', 'p', 'q', 'y', '(', ')']);
-    let above = if is_chinese { 0.82 } else { 0.73 };
-    let below = match (has_descenders, is_chinese) {
-        (true, _) => 0.18,
-        (false, true) => 0.08,
-        (false, false) => 0.0,
-    };
-    // Letters leave a little room at their sides.
-    let side = 0.04 * text.size;
-    Rect::between(
-        text.start.plus(point(side, -above * text.size)),
-        text.start.plus(point(text.width - side, below * text.size)),
-    )
-}
-
-impl<'a> Outlined<'a> {
-    fn of(shape: &'a Shape, background: &Ink) -> Outlined<'a> {
-        let is_faint = background.mix(&shape.ink, shape.opacity).contrast(background) < FAINT;
-        let (parts, width) = match &shape.form {
-            Form::Text(text) => return Outlined { shape, parts: Vec::new(), bounds: letters_of(text), is_faint },
-            Form::Fill(path) => (flattened(path), 0.0),
-            Form::Stroke(stroke) => (flattened(&stroke.path), stroke.width),
-        };
-        let corners = || parts.iter().flatten().copied();
-        let [least, most] = [Point::min, Point::max].map(|extreme| corners().reduce(extreme).unwrap_or_default());
-        Outlined { shape, bounds: Rect::between(least, most).grown(width / 2.0), parts, is_faint }
-    }
-
-    /// Whether a point is inside, by the nonzero rule.
-    fn encloses(&self, at: Point) -> bool {
-        let mut winding = 0;
-        for part in &self.parts {
-            for (start, end) in part.iter().zip(part.iter().cycle().skip(1)) {
-                if (start.y <= at.y) != (end.y <= at.y)
-                    && at.x < start.toward(*end, (at.y - start.y) / (end.y - start.y)).x
-                {
-                    winding += if end.y > start.y { 1 } else { -1 };
-                }
-            }
-        }
-        winding != 0
-    }
-
-    fn hides(&self, at: Point) -> bool {
-        matches!(self.shape.form, Form::Fill(_)) && self.shape.opacity >= SOLID && self.encloses(at)
-    }
-
-    /// The points of its path that lie in a rectangle.
-    fn points_within(&self, rect: Rect) -> Vec<Point> {
-        let mut found = Vec::new();
-        for line in self.parts.iter().flat_map(|part| part.windows(2)) {
-            let (start, end) = (line[0], line[1]);
-            if Rect::between(start.min(end), start.max(end)).grown(0.1).overlaps(rect) {
-                let steps = (start.distance(end) / STEP).ceil().max(1.0);
-                let along = (0..=steps as u32).map(|step| start.toward(end, f64::from(step) / steps));
-                found.extend(along.filter(|at| rect.contains(*at)));
-            }
-        }
-        found
-    }
-}
-
-fn flattened(path: &[Segment]) -> Vec<Vec<Point>> {
-    let mut parts: Vec<Vec<Point>> = Vec::new();
-    for segment in path {
-        if let Segment::Move(at) = segment {
-            parts.push(vec![*at]);
-        }
-        let Some(part) = parts.last_mut() else { continue };
-        let start = part[part.len() - 1];
-        let shares = |end: Point| {
-            let count = (start.distance(end) / 12.0).clamp(3.0, 24.0) as u32;
-            (1..=count).map(move |nth| f64::from(nth) / f64::from(count))
-        };
-        match *segment {
-            Segment::Move(_) => {}
-            Segment::Line(end) => part.push(end),
-            Segment::Close => part.push(part[0]),
-            Segment::Curve { control, end } => part.extend(shares(end).map(|it| start.along_curve(control, end, it))),
-            Segment::Cubic { first, second, end } => part.extend(
-                shares(end)
-                    .map(|it| start.along_curve(first, second, it).toward(first.along_curve(second, end, it), it)),
-            ),
-            Segment::Arc { middle, end, .. } => {
-                let on_circle = |share| start.toward(end, share).minus(middle).unit().times(middle.distance(end));
-                part.extend(shares(end).map(|share| middle.plus(on_circle(share))));
-            }
-        }
-    }
-    parts
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::geometry::point;
     use crate::palette::Palette;
     use crate::surface::{Align, Surface};
 

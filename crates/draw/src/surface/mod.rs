@@ -2,10 +2,14 @@
 
 mod canvas;
 pub mod flaws;
+mod meaning;
+mod outline;
 mod recording;
 mod svg;
 
 pub use canvas::Canvas;
+pub(crate) use meaning::Footprint;
+pub use meaning::Meaning;
 pub use recording::Recording;
 
 use super::geometry::{Point, Rect, point};
@@ -206,6 +210,13 @@ impl Surface {
         self.call(|canvas| canvas.clip(), |recorder| recorder.clip(rect));
         paint();
         self.call(|canvas| canvas.end_clip(), Recorder::end_clip);
+    }
+
+    /// Paints something that stands for these things. A recording keeps that.
+    pub(crate) fn standing_for(&self, meanings: &[Meaning], paint: impl FnOnce()) {
+        self.call(|_| (), |recorder| recorder.meanings = meanings.to_vec());
+        paint();
+        self.call(|_| (), |recorder| recorder.meanings.clear());
     }
 
     /// A coordinate where a line of one CSS pixel is crisp.

@@ -1,5 +1,6 @@
 //! Records what is painted as a list of shapes. Its calls mean what those of a canvas do.
 
+use super::Meaning;
 use crate::geometry::{Point, Rect, point};
 use crate::metrics::Font;
 use crate::palette::Ink;
@@ -21,6 +22,8 @@ pub(super) struct Shape {
     pub opacity: f64,
     /// Nothing of it shows outside this rectangle.
     pub clip: Option<Rect>,
+    /// What it stands for.
+    pub meanings: Vec<Meaning>,
 }
 
 pub(super) enum Form {
@@ -107,6 +110,8 @@ impl Default for Style {
 pub(super) struct Recorder {
     pub shapes: Vec<Shape>,
     pub style: Style,
+    /// What the next shapes stand for.
+    pub meanings: Vec<Meaning>,
     /// The style to return to after a clip.
     saved: Vec<Style>,
     path: Vec<Segment>,
@@ -202,7 +207,8 @@ impl Recorder {
             Form::Text(text) => text.text.trim().is_empty(),
         };
         if !is_empty && self.style.opacity > 0.0 {
-            self.shapes.push(Shape { form, ink: ink.clone(), opacity: self.style.opacity, clip: self.style.clip });
+            let Style { opacity, clip, .. } = self.style;
+            self.shapes.push(Shape { form, ink: ink.clone(), opacity, clip, meanings: self.meanings.clone() });
         }
     }
     pub fn fill(&mut self, ink: &Ink) {

@@ -5,7 +5,8 @@
 //! it replays the lesson as it is meant, whatever the reader did.
 
 use super::puzzle::play_start;
-use super::{Lesson, Step, begin, hit, nodes, take};
+use super::subject::Stretch;
+use super::{Lesson, Step, Subject, begin, hit, nodes, take};
 use netsplit_run::branches::begun;
 use netsplit_run::{Cursor, Refusal, Session, Tree};
 use netsplit_sim::trace::What;
@@ -25,6 +26,8 @@ pub struct Attempt {
     usual: Vec<Span>,
     place: usize,
     start: Cursor,
+    /// How many events were over before the run last moved. A step tells of what has happened since.
+    since: u32,
     /// What the step asks for, each with the nodes that it may be done to.
     asked: Vec<(Intervention<Tree>, BTreeSet<NodeId>)>,
     /// What the reader did in earlier steps because they asked for it.
@@ -46,11 +49,13 @@ impl Attempt {
                 _ => play_start(puzzle, &mut *session),
             }
         }
+        let mut since = 0;
         for step in &lesson.steps[..place] {
+            since = told_since(step, session.cursor(), since);
             take(step, &mut session, LATEST)?;
         }
         let (usual, accepted) = (durations(&lesson)?, session.interventions().to_vec());
-        let mut attempt = Attempt { lesson, usual, place, start: session.cursor(), asked: Vec::new(), accepted };
+        let mut attempt = Attempt { lesson, usual, place, start: session.cursor(), since, asked: Vec::new(), accepted };
         attempt.enter(&*session);
         Ok((attempt, session))
     }
@@ -76,10 +81,18 @@ impl Attempt {
         self.start
     }
 
+    /// The subject of the step. The run stands at its start.
+    pub fn subject(&self, session: &dyn Session) -> Subject {
+        let before = self.place.checked_sub(1).map(|place| &self.lesson.steps[place]);
+        let led_by = before.filter(|step| !step.is_read() && self.lesson.puzzle.is_none());
+        Subject::of(self.step(), Stretch { since: self.since, led_by, event: None }, session)
+    }
+
     /// The step is over: begins the next one.
     pub fn go_on(&mut self, session: &dyn Session) {
         let (wanted, _) = self.sort_actions(session);
         self.accepted.extend(wanted.into_iter().cloned());
+        self.since = told_since(self.step(), self.start, self.since);
         self.place = (self.place + 1).min(self.lesson.steps.len() - 1);
         self.enter(session);
     }
@@ -134,6 +147,15 @@ impl Attempt {
             }
         }
         (wanted, detour)
+    }
+}
+
+/// The number of events after which the stretch of the next step begins. `step` has begun at `start`, and its own stretch at `since`.
+fn told_since(step: &Step, start: Cursor, since: u32) -> u32 {
+    match step.rerun {
+        Some(_) => 0,
+        None if step.is_read() => since,
+        None => start.events,
     }
 }
 

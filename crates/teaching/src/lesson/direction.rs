@@ -1,7 +1,7 @@
 //! A step's `show`, applied to the run as it stands when the step begins. Every picture and text asks here what
 //! is shown and what it is called, so that they agree.
 
-use super::{Show, Step, filled, nodes};
+use super::{Show, Step, Subject, filled, nodes};
 use netsplit_analysis::picture;
 use netsplit_run::{MailNow, Session};
 use netsplit_sim::card::{Item, Quorum, Row};
@@ -35,6 +35,23 @@ impl Direction {
         let all = (0..session.names().len() as u16).map(NodeId);
         let hidden = all.filter(|node| !shown.is_empty() && !shown.contains(node)).collect();
         Direction { show: show.clone(), hidden, has_caption: false, problem: None }
+    }
+
+    /// The same, but it leaves out no node, row or count of a subject. The subject's messages are drawn apart from all others.
+    #[must_use]
+    pub fn with(mut self, subject: &Subject) -> Direction {
+        self.hidden.retain(|hidden| subject.nodes().all(|node| node != *hidden));
+        if let Some(rows) = &mut self.show.rows {
+            for (_, row) in &subject.rows {
+                if !rows.contains(&row.label.en) {
+                    rows.push(row.label.en.clone());
+                }
+            }
+        }
+        if let Some(quorums) = &mut self.show.quorums {
+            quorums.extend(subject.counts.iter().filter_map(|count| quorum_words(count).next()));
+        }
+        self
     }
 
     /// That of a problem's figure, which has no headline. A diagram shows these `times`.

@@ -25,4 +25,13 @@ impl Marks {
         look.retain(|node| wrong.iter().all(|(other, _)| other != node));
         Marks { look, wrong }
     }
+
+    /// Whether no node is marked.
+    pub(super) fn is_empty(&self) -> bool {
+        self.look.is_empty() && self.wrong.is_empty()
+    }
+    /// Whether a node is marked in either way.
+    pub(super) fn has(&self, node: NodeId) -> bool {
+        self.look.contains(&node) || self.wrong.iter().any(|(wrong, _)| *wrong == node)
+    }
 }

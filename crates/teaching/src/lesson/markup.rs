@@ -1,6 +1,6 @@
 //! Values in a lesson's text: `[[x=1]]` is settled, and `[[x=1?]]` is pending.
 
-use netsplit_sim::card::Value;
+use netsplit_sim::card::{Item, Value};
 
 /// A piece of a lesson's text.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -9,6 +9,35 @@ pub enum Piece<'a> {
     Text(&'a str),
     /// A value, which looks as it does in the picture.
     Value(Value),
+}
+
+/// The words that a text writes as code, and its values.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Mentions {
+    code: Vec<String>,
+    values: Vec<Value>,
+}
+
+impl Mentions {
+    /// Those of a text.
+    pub fn of(text: &str) -> Mentions {
+        let value = |piece| if let Piece::Value(value) = piece { Some(value) } else { None };
+        let code = code_spans(text).into_iter().filter(|(_, is_code)| *is_code).map(|(word, _)| word.to_owned());
+        Mentions { code: code.collect(), values: pieces(text).into_iter().filter_map(value).collect() }
+    }
+
+    /// Whether the text names a type of message.
+    pub fn has_type(&self, name: &str) -> bool {
+        self.code.iter().any(|word| word.eq_ignore_ascii_case(name))
+    }
+
+    /// Whether the text names one of the values among `items`.
+    pub fn has_value(&self, items: &[Item]) -> bool {
+        let is_named = |value: &Value| {
+            self.values.iter().any(|it| it.text == value.text && (it.key.is_none() || it.key == value.key))
+        };
+        items.iter().flat_map(Item::parts).any(|item| matches!(item, Item::Value(value) if is_named(value)))
+    }
 }
 
 /// Splits a text into words and values. Brackets in code, or without a partner, are words.

@@ -18,19 +18,21 @@ mod picking;
 pub mod puzzle;
 mod rerun;
 mod shelf;
+pub mod subject;
 mod unseen;
 
 pub use attempt::Attempt;
 pub use direction::Direction;
 pub use duration::{Outline, outline};
 pub use marks::Marks;
-pub use markup::{Piece, code_spans, pieces, plain};
+pub use markup::{Mentions, Piece, code_spans, pieces, plain};
 pub use netsplit_run::lesson::{Answer, Pick, Rerun, Show};
 use netsplit_text::Bilingual;
 pub use own_notes::{Draft, OwnNotes};
 pub use picking::Picking;
 pub use rerun::{start_again, take};
 pub use shelf::{NAMES, nearest, of_protocol, puzzle_of_bug, text};
+pub use subject::Subject;
 pub use unseen::unseen;
 
 use netsplit_analysis::find::{Lexicon, Pursued, Pursuit, Way, sight};

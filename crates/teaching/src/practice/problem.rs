@@ -112,6 +112,7 @@ impl Scene {
             picture: self.show.picture,
             direction: Direction::of_problem(&self.show, self.since..end, session),
             marks: Marks { look: self.look.clone(), wrong: Vec::new() },
+            subject: Default::default(),
             changes: Vec::new(),
         }
     }

@@ -96,7 +96,7 @@ impl<'a> Contents<'a> {
         if content.items.is_empty() && content.agrees.is_none() && untruth.is_none() {
             return Html::default();
         }
-        let truth = untruth.filter(|_| with_truth).and_then(|_| picture::truth(self.run.session(), mail));
+        let truth = untruth.filter(|_| with_truth).and_then(|_| picture::truth(self.run.session(), mail.id));
         html! {
             <span class="carried">
                 { self.items.content(content) }

@@ -6,6 +6,7 @@ use crate::app::state::lessons::lesson::{LessonFile, LessonState};
 use netsplit_draw::surface::Recording;
 use netsplit_draw::{Language, Palette};
 use netsplit_run::{Scenario, Session};
+use netsplit_sim::Localise;
 use netsplit_teaching::lesson::notes::Note;
 use netsplit_teaching::lesson::{Direction, notes};
 use netsplit_text::Bilingual;
@@ -46,7 +47,6 @@ impl Figure<'_> {
     }
 }
 
-/// A picture goes through all notes or steps, as a reader's does, because its nodes keep their places.
 fn pictures(formats: &[Format]) -> Vec<(Format, RunPicture)> {
     formats.iter().map(|format| (*format, RunPicture::default())).collect()
 }
@@ -61,15 +61,20 @@ pub(crate) fn of_notes(
     formats: &[Format],
     see: &mut dyn FnMut(Figure),
 ) -> Result<(), Box<dyn Error>> {
-    let placed = notes::place(written, &mut *notes::begin(written, scenario, &[])?);
+    let mut placed = Vec::new();
+    for (place, note) in notes::place(written, &mut *notes::begin(written, scenario, &[])?).into_iter().enumerate() {
+        placed.push(note.map_err(|why| format!("note {}: {}", place + 1, why.localise().en))?);
+    }
     // Another run, because a diagram would show the future that the first one has recorded.
     let mut run = notes::begin(&[], scenario, &[])?;
     let mut pictures = pictures(formats);
-    for (place, note) in placed.into_iter().enumerate() {
-        let note = note.map_err(|why| format!("note {}: {why:?}", place + 1))?;
+    for (format, picture) in &mut pictures {
+        picture.follow_notes(&placed, &*run, format.lang);
+    }
+    for (place, note) in placed.iter().enumerate() {
         run.fast_forward(note.at);
         for (format, picture) in &mut pictures {
-            picture.show_note(place, &note, &*run, format.lang);
+            picture.show_note(place, note, &*run, format.lang);
         }
         see(Figure { place, text: &note.text, run: &*run, pictures: &mut pictures });
     }

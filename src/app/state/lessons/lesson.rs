@@ -13,7 +13,7 @@ use netsplit_sim::card::Quorum;
 use netsplit_sim::{EventId, Manner, NodeId};
 use netsplit_teaching::address::Address;
 use netsplit_teaching::lesson;
-use netsplit_teaching::lesson::{Attempt, Direction, Lesson, Marks, Picking, Step};
+use netsplit_teaching::lesson::{Attempt, Direction, Lesson, Marks, Picking, Step, Subject};
 use netsplit_text::Bilingual;
 use netsplit_text::{Words, words};
 use std::rc::Rc;
@@ -77,6 +77,7 @@ pub(crate) struct LessonState {
     caption: Option<Bilingual>,
     direction: Direction,
     marks: Marks,
+    subject: Rc<Subject>,
     /// The latest event of each node when the step began.
     latest: Vec<Option<EventId>>,
     guess: Option<usize>,
@@ -140,6 +141,7 @@ impl LessonState {
             caption: None,
             direction: Direction::default(),
             marks: Marks::default(),
+            subject: Rc::default(),
             latest: Vec::new(),
             guess: None,
             is_first_try: false,
@@ -203,7 +205,8 @@ impl LessonState {
     }
     /// The step as the picture needs it, while the run is at a moment that the step speaks of.
     pub fn drawn_step(&self, run: &CurrentRun) -> Option<LessonStep> {
-        self.is_on_course(run).then(|| LessonStep::new(self.place(), self.attempt.start(), &self.text.en))
+        let step = || LessonStep::new(self.place(), self.attempt.start(), &self.text.en);
+        self.is_on_course(run).then(|| LessonStep { subject: self.subject.clone(), ..step() })
     }
     /// What the picture shows.
     pub fn direction(&self) -> &Direction {
@@ -312,7 +315,8 @@ impl LessonState {
     /// A step begins: time stands still until somebody has read it.
     fn enter(&mut self, run: &mut CurrentRun) {
         let (step, session) = (self.attempt.step(), run.session());
-        self.direction = Direction::of(step, session);
+        self.subject = Rc::new(self.attempt.subject(session));
+        self.direction = Direction::of(step, session).with(&self.subject);
         self.text = self.direction.say(&step.text, session);
         self.caption = step.caption.as_ref().map(|caption| self.direction.say(caption, session));
         self.marks = Marks::of(step, session);

@@ -6,10 +6,11 @@ use crate::cluster::layout::{Detail, HEAD, ROW};
 use crate::cluster::typeset::{AFTER_NAME, BoxText, GAP, Line, PADDING, SIGN};
 use crate::geometry::{Point, Rect, point};
 use crate::metrics::Font;
-use crate::surface::Align;
+use crate::surface::{Align, Meaning};
 use crate::{Standing, signs};
 use netsplit_analysis::picture::Symbol;
 use netsplit_run::NodeNow;
+use netsplit_sim::card::Row;
 use netsplit_sim::{Condition, Manner, NodeId};
 
 /// The radius of a card's corners.
@@ -97,7 +98,9 @@ impl Painter<'_> {
             let at = rect.corner().plus(point(0.0, first + ROW * nth as f64));
             let is_conflict = self.row_of(now.id, line).is_some_and(ShownRow::has_conflict);
             let ink = if is_conflict { &self.palette.danger } else { &self.palette.muted };
-            self.surface.text(&line.label, at.x + PADDING, at.y, &self.palette.fonts.small, ink, Align::Start);
+            self.surface.standing_for(&self.meanings(now.id, line), || {
+                self.surface.text(&line.label, at.x + PADDING, at.y, &self.palette.fonts.small, ink, Align::Start);
+            });
             self.line(now.id, line, at.plus(point(text.indent, 0.0)));
         }
     }
@@ -109,10 +112,20 @@ impl Painter<'_> {
     /// The phrase of a line, with the middle of its left end at `at`.
     pub(super) fn line(&self, node: NodeId, line: &Line, at: Point) {
         let mark = self.row_of(node, line).map_or(0.0, |shown| shown.mark(self.glance));
-        if line.scale == 1.0 {
-            return line.phrase.paint(self.surface, self.palette, at, mark);
-        }
-        self.surface.scaled(at, line.scale, || line.phrase.paint(self.surface, self.palette, Point::default(), mark));
+        let paint = || line.phrase.paint(self.surface, self.palette, Point::default(), mark);
+        self.surface.standing_for(&self.meanings(node, line), || match line.scale {
+            1.0 => line.phrase.paint(self.surface, self.palette, at, mark),
+            scale => self.surface.scaled(at, scale, paint),
+        });
+    }
+
+    /// The row of a note's subject that a line shows, if it shows one.
+    fn meanings(&self, node: NodeId, line: &Line) -> Vec<Meaning> {
+        let (Some(subject), Some(shown)) = (self.glance.now.subject(), self.row_of(node, line)) else {
+            return Vec::new();
+        };
+        let is_shown = |(owner, row): &(NodeId, Row)| *owner == node && row.label == shown.row.label;
+        Vec::from_iter(subject.rows.iter().position(is_shown).map(Meaning::Row))
     }
 
     /// A thin bar under the head that runs down with the node's timer. It may end in a small clock.

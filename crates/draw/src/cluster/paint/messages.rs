@@ -1,10 +1,10 @@
 //! Paints messages: a marker for each, a pill with an arrow for those that have room, and the marks of lost ones.
 
 use super::Painter;
-use crate::cluster::lanes::Lane;
 use crate::cluster::messages::Spot;
 use crate::cluster::pills::{ARROW, PADDING, Pill};
 use crate::geometry::{Point, Rect, point};
+use crate::message_lane::Lane;
 use crate::{Thing, gaps, marks, signs};
 use netsplit_run::Selection;
 use netsplit_sim::Shape;
@@ -17,10 +17,14 @@ const WITH_LINKS: usize = 60;
 const TAIL: f64 = 44.0;
 /// The mask of a lie stands so many times the size of its marker above that.
 const MASK_ABOVE: f64 = 2.4;
+/// The opacity of the messages that a note is not about.
+const FADED: f64 = 0.3;
 
 impl Painter<'_> {
     pub(super) fn messages(&self) {
         let (spots, size) = (&self.view.mail.spots, self.marker_size());
+        let stands_back = self.glance.now.subject().is_some_and(|subject| subject.is_complete);
+        let strength = if stands_back { FADED } else { 1.0 };
         // A marker without its way looks like a speck.
         if spots.len() <= WITH_LINKS {
             self.surface.begin_path();
@@ -29,16 +33,22 @@ impl Painter<'_> {
                 .filter(|spot| !spot.has_arrived)
                 .filter_map(|spot| self.way(spot))
                 .for_each(|lane| self.add_lane(lane));
-            self.surface.opacity(0.35);
+            self.surface.opacity(0.35 * strength);
             self.surface.stroke(&self.palette.line_strong, 1.0);
-            self.surface.opacity(1.0);
         }
+        self.surface.opacity(1.0);
         self.view.pills.pills.iter().filter(|pill| !pill.is_in_line).for_each(|pill| self.tie(pill));
         let labelled = self.view.pills.pills.iter().map(|pill| &pill.spot).chain(&self.view.pills.alike);
         labelled.for_each(|spot| self.arrow(spot));
         let is_in_line =
             |spot: &Spot| self.view.pills.pills.iter().any(|pill| pill.is_in_line && pill.spot.id == spot.id);
         let spots: Vec<&Spot> = spots.iter().filter(|spot| !spot.has_arrived && !is_in_line(spot)).collect();
+        self.surface.opacity(strength);
+        self.markers(&spots, size);
+        self.surface.opacity(1.0);
+    }
+
+    fn markers(&self, spots: &[&Spot], size: f64) {
         if spots.len() > DETAILED {
             self.surface.begin_path();
             spots.iter().for_each(|spot| self.surface.add_rect(spot.at.x - 1.5, spot.at.y - 1.5, 3.0, 3.0));

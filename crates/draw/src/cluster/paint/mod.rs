@@ -27,6 +27,12 @@ impl ClusterView {
     pub fn paint(&self, surface: &Surface, palette: &Palette, glance: &Glance) {
         surface.begin();
         surface.look_closer(self.zoom.times * self.scale(), self.zoom.corner.times(self.scale()));
+        self.paint_picture(surface, palette, glance);
+        self.subject.paint(surface, palette, glance);
+    }
+
+    /// Paints all but the subject of a note.
+    pub(super) fn paint_picture(&self, surface: &Surface, palette: &Palette, glance: &Glance) {
         let painter = Painter { view: self, surface, palette, glance };
         if let Some(scene) = &self.scene {
             return painter.scene(scene);

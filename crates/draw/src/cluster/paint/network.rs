@@ -1,9 +1,9 @@
 //! Paints links and cuts.
 
 use super::Painter;
-use crate::cluster::lanes::Lane;
 use crate::cluster::links::State;
 use crate::geometry::{Point, Rect, outline};
+use crate::message_lane::Lane;
 use crate::palette::Ink;
 use crate::{Thing, marks, signs};
 use netsplit_run::{Capabilities, Selection};

@@ -7,14 +7,16 @@ use crate::geometry::{Point, Rect, point};
 use crate::metrics::Font;
 use crate::palette::Ink;
 use crate::scale::span_text;
-use crate::surface::Align;
+use crate::surface::{Align, Meaning};
 use crate::wrong;
 use netsplit_protocols::label;
 use netsplit_sim::card::words;
 use netsplit_sim::{NodeId, told};
 
 /// A narrower halo would be overlooked, in pixels.
-const NARROWEST_HALO: f64 = 5.0;
+const NARROWEST_HALO: f64 = 4.0;
+/// The distance that a halo keeps from a word.
+const HALO_GAP: f64 = 3.0;
 
 impl Painter<'_> {
     /// A halo round each node that a lesson or a note speaks of.
@@ -31,7 +33,7 @@ impl Painter<'_> {
 
     /// Begins the path of a halo. Its edge must not run through a word: it stops before it, or takes the word in.
     fn halo(&self, node: NodeId, width: f64) {
-        let (seat, room) = (self.rect(node), self.room_round(node));
+        let (seat, room) = (self.rect(node), self.room_round(node) - HALO_GAP);
         if room >= NARROWEST_HALO || self.view.rect(node).is_none() {
             return self.view.outline(self.surface, node, room.min(width));
         }
@@ -39,7 +41,7 @@ impl Painter<'_> {
         let mut whole = seat;
         // The words are in the order of reading, and those above a node are its neighbour's.
         for word in self.view.words.iter().filter(|word| word.middle.y > seat.corner().y) {
-            if word.overlaps(padded(whole)) || word.overlaps(seat.grown(NARROWEST_HALO)) {
+            if word.overlaps(padded(whole)) || self.distance(node, *word) < NARROWEST_HALO + HALO_GAP {
                 whole = whole.union(*word);
             }
         }
@@ -50,7 +52,16 @@ impl Painter<'_> {
     fn room_round(&self, node: NodeId) -> f64 {
         let seat = self.rect(node);
         let outside = self.view.words.iter().filter(|word| !seat.contains(word.middle));
-        outside.map(|word| seat.gap(*word).x.max(seat.gap(*word).y)).fold(f64::MAX, f64::min)
+        outside.map(|word| self.distance(node, *word)).fold(f64::MAX, f64::min)
+    }
+
+    /// The distance from a node to a word, in pixels. The corners of a disc's box are empty.
+    fn distance(&self, node: NodeId, word: Rect) -> f64 {
+        let seat = self.rect(node);
+        if self.view.scene.is_some() && seat.size.x == seat.size.y {
+            return seat.middle.max(word.corner()).min(word.at(1.0, 1.0)).distance(seat.middle) - seat.size.x / 2.0;
+        }
+        seat.gap(word).x.max(seat.gap(word).y)
     }
 
     /// One area round the members of each quorum: solid if it is settled, else dashed.
@@ -80,7 +91,10 @@ impl Painter<'_> {
             self.surface.round_rect(area.caption.rect.grown(1.5), 6.0);
             self.surface.fill(&self.palette.surface);
             self.stroke_area(area, 1.25);
-            self.caption(&area.caption);
+            let counts = self.glance.now.subject().into_iter().flat_map(|subject| &subject.counts).enumerate();
+            let meanings =
+                counts.filter(|(_, count)| count.members == area.members).map(|(nth, _)| Meaning::Count(nth));
+            self.surface.standing_for(&Vec::from_iter(meanings), || self.caption(&area.caption));
         }
     }
 

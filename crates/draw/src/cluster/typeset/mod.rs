@@ -182,7 +182,7 @@ impl Fitter<'_> {
             row.items.shared_sort_by_key(|item| (!is_sibling(item, &shown.row), !is_asked(item)));
         }
         if let Some(step) = &self.glance.now.step {
-            row.items.shared_sort_by_key(|item| !step.names_value(std::slice::from_ref(item)));
+            row.items.shared_sort_by_key(|item| !step.mentions.has_value(std::slice::from_ref(item)));
         }
         row
     }
@@ -192,7 +192,8 @@ impl Fitter<'_> {
         let Row { items, kind, .. } = &self.data.rows[row].row;
         let is_named = |item: &&Item| {
             let step = self.glance.now.step.as_ref();
-            matches!(item, Item::Value(_)) && step.is_some_and(|step| step.names_value(std::slice::from_ref(*item)))
+            matches!(item, Item::Value(_))
+                && step.is_some_and(|step| step.mentions.has_value(std::slice::from_ref(*item)))
         };
         let item = if *kind == RowKind::Log { items.last() } else { items.iter().find(is_named).or(items.first()) };
         item.map_or(0.0, |item| self.typesetter().phrase(std::slice::from_ref(item), None).width)

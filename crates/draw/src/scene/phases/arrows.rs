@@ -5,6 +5,7 @@ use super::marks::{Boxes, DOT, phrase};
 use super::mesh::{followed, is_mesh};
 use super::{BAND, PLAIN, Panel, crosses, is_clear, write};
 use crate::geometry::{Point, Rect, point};
+use crate::message_lane::Lane;
 use crate::metrics::Font;
 use crate::phrase::{HEIGHT, Look, Phrase};
 use crate::scene::setting::Setting;
@@ -44,10 +45,17 @@ pub(super) fn lay_out(panel: &Panel, boxes: &Boxes, behind_marks: usize, setting
     for (nth, column) in columns.iter().enumerate() {
         let is_mesh = is_mesh(column);
         for arrow in column.arrows.iter().step_by(column.arrows.len() / MOST + 1) {
-            if is_mesh && followed != Some(arrow.name.to) {
+            let told = setting.told(arrow.id);
+            if is_mesh && followed != Some(arrow.name.to) && told.is_none() {
                 continue;
             }
             let Some(it) = Placed::new(arrow, column, nth, boxes) else { continue };
+            if let Some(told) = told {
+                let end =
+                    if told.progress == Progress::Lost && arrow.progress == Progress::Lost { it.tip } else { it.end };
+                scene.ways.push((arrow.id, Lane::straight(it.start, end)));
+                continue;
+            }
             it.draw(pen(arrow, nth, panel, has_lies), nth, boxes, &mut shapes);
             let is_in_flight = matches!(arrow.progress, Progress::InFlight(_));
             if is_in_flight {

@@ -3,9 +3,12 @@
 use super::labels::Labels;
 use super::lane::{LaneLayout, between, hue};
 use crate::geometry::{Point, point};
+use crate::message_lane::Lane;
 use crate::metrics::Font;
 use crate::scene::shape::{Colour, Pen, Shape};
+use crate::scene::{Scene, Setting};
 use crate::surface::Align;
+use netsplit_protocols::picture::Progress;
 use netsplit_sim::card::{Words, words};
 use netsplit_sim::trace::{Fate, MessageRow};
 use netsplit_sim::{NodeId, Time, told};
@@ -53,6 +56,19 @@ pub(super) fn add(message: &MessageRow, lanes: &[LaneLayout], labels: &mut Label
         labels,
         shapes,
     );
+}
+
+/// Gives the messages of a note's subject their ways from lane to lane.
+pub(super) fn add_subject(lanes: &[LaneLayout], setting: &Setting, scene: &mut Scene) {
+    let lane = |node: NodeId| lanes.iter().find(|it| it.lane.node == node);
+    for message in setting.subject.into_iter().flat_map(|subject| subject.messages()) {
+        let row = &message.row;
+        let Some((from, to)) = lane(row.name.from).zip(lane(row.name.to)) else { continue };
+        let start = point(from.scale.x(row.sent), from.baseline());
+        let end = point(to.scale.x(row.ends), to.baseline());
+        let end = if message.progress == Progress::Lost { start.toward(end, 0.6) } else { end };
+        scene.ways.push((message.id, Lane::straight(start, end)));
+    }
 }
 
 /// Draws as much of its way as a message has come, with a remark below it. A lost one ends in a cross.

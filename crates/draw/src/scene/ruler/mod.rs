@@ -83,6 +83,7 @@ pub(super) fn lay_out(ruler: &Ruler, room: Rect, setting: &Setting, scene: &mut 
         for message in &setting.past.arrivals {
             arrivals::add(message, &layouts, &mut labels, &mut scene.shapes);
         }
+        arrivals::add_subject(&layouts, setting, scene);
     }
     dots.sort_by_key(|(stamp, _)| std::cmp::Reverse(stamp.at));
     for (stamp, y) in dots {

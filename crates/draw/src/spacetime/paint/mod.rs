@@ -25,6 +25,12 @@ impl SpaceTimeView {
     /// Paints it.
     pub fn paint(&self, surface: &Surface, palette: &Palette, glance: &Glance) {
         surface.begin();
+        self.paint_picture(surface, palette, glance);
+        surface.upright(|| self.subject.paint(surface, palette, glance));
+    }
+
+    /// Paints all but the subject of a note.
+    pub(super) fn paint_picture(&self, surface: &Surface, palette: &Palette, glance: &Glance) {
         surface.turn(self.showing.vertical);
         let field = self.field(glance.session.trace(), self.drawn_until(glance));
         let painter = Painter { view: self, surface, palette, glance, field };

@@ -30,13 +30,13 @@ pub(super) struct Cards(Vec<Vec<Row>>);
 
 impl Cards {
     pub fn of(session: &dyn Session) -> Cards {
-        Cards(session.nodes().iter().take(MOST_NODES).map(|node| rows(node, session)).collect())
+        Cards(session.nodes().iter().take(MOST_NODES).map(|node| rows_of(node, session)).collect())
     }
 
     /// Takes the rows at the cursor. A node that is down keeps those from before, so that its restart shows what it has lost.
     pub fn follow(&mut self, session: &dyn Session) {
         for (kept, node) in self.0.iter_mut().zip(session.nodes()).filter(|(_, node)| node.face.is_some()) {
-            *kept = rows(&node, session);
+            *kept = rows_of(&node, session);
         }
     }
 
@@ -46,7 +46,7 @@ impl Cards {
         let mut changes = Vec::new();
         for node in marks.wrong.iter().map(|(node, _)| node).chain(&marks.look) {
             let (Some(before), Some(now)) = (self.0.get(node.index()), nodes.get(node.index())) else { continue };
-            for row in rows(now, session) {
+            for row in rows_of(now, session) {
                 let was = before.iter().find(|it| it.label == row.label).map(|it| it.items.clone());
                 let is_wanted = match named {
                     Some(named) => named.contains(&row.label.en),
@@ -66,7 +66,8 @@ impl Cards {
     }
 }
 
-fn rows(node: &NodeNow, session: &dyn Session) -> Vec<Row> {
+/// The rows of a node's card, with its role and its number.
+pub(in crate::lesson) fn rows_of(node: &NodeNow, session: &dyn Session) -> Vec<Row> {
     let mut rows = picture::card_of(session, node.id).rows;
     let Some(face) = &node.face else { return rows };
     if let Some(role) = session.about().roles.iter().find(|role| role.name == face.role) {

@@ -3,10 +3,12 @@
 mod changes;
 
 pub use changes::RowChange;
+pub(super) use changes::rows_of;
 pub use netsplit_run::notes::{LONGEST_NOTE, LONGEST_TITLE, MOST_NOTES};
 
 use super::direction::Direction;
 use super::marks::Marks;
+use super::subject::{Missing, Stretch, Subject};
 use super::{nodes, play};
 use changes::Cards;
 use netsplit_analysis::find::Lexicon;
@@ -17,6 +19,7 @@ use netsplit_run::file::{self, FileError};
 use netsplit_run::{Cursor, Scenario, Session, Tree, Unplayable, notes as stored, open, open_unhashed};
 use netsplit_sim::{Localise, Planned, Time, told};
 use netsplit_text::Bilingual;
+use std::rc::Rc;
 
 /// A file of notes that can be played.
 pub type Notes = stored::Notes<Query>;
@@ -53,6 +56,8 @@ pub struct PlacedNote {
     pub direction: Direction,
     /// The nodes that it is about.
     pub marks: Marks,
+    /// The acts, rows and counts that it is about.
+    pub subject: Rc<Subject>,
     /// What has changed at those nodes since the note before.
     pub changes: Vec<RowChange>,
 }
@@ -70,6 +75,8 @@ pub enum Misplaced {
     MarksNobody,
     /// The run has another hash at its moment.
     OtherRun,
+    /// The run lacks a part of its subject.
+    Lacks(Missing),
 }
 
 impl Localise for Misplaced {
@@ -84,6 +91,7 @@ impl Localise for Misplaced {
             Misplaced::OtherRun => {
                 told!("it was written for a move that this run does not have", "它所针对的那一步不在这次运行中")
             }
+            Misplaced::Lacks(missing) => missing.localise(),
             Misplaced::MarksNobody => told!("no node has a role that it marks", "没有节点具有它所标记的角色"),
         }
     }
@@ -107,7 +115,7 @@ pub fn place(notes: &[Note], session: &mut dyn Session) -> Vec<Result<PlacedNote
     let mut all = Vec::new();
     for note in notes {
         let from = session.cursor();
-        let mut placed = go_to(note, previous, session).and_then(|()| at_cursor(note, &before, session));
+        let mut placed = go_to(note, previous, session).and_then(|()| at_cursor(note, previous, &before, session));
         match &mut placed {
             Ok(placed) => {
                 // Nobody has seen the state before the first note.
@@ -157,13 +165,23 @@ fn go_to(note: &Note, previous: Option<Cursor>, session: &mut dyn Session) -> Re
     if previous >= Some(session.cursor()) { Err(Misplaced::SameMoment) } else { Ok(()) }
 }
 
-fn at_cursor(note: &Note, before: &Cards, session: &dyn Session) -> Result<PlacedNote, Misplaced> {
+fn at_cursor(
+    note: &Note,
+    previous: Option<Cursor>,
+    before: &Cards,
+    session: &dyn Session,
+) -> Result<PlacedNote, Misplaced> {
     let Note { step, changes, .. } = note;
     let mut targets = step.look.iter().chain(step.wrong.iter().map(|(target, _)| target));
     if targets.any(|target| nodes(target, session).is_empty()) {
         return Err(Misplaced::MarksNobody);
     }
-    let (direction, marks) = (Direction::of(step, session), Marks::of(step, session));
+    let since = previous.map_or(0, |it| it.events);
+    let subject = Subject::of(step, Stretch { since, led_by: Some(step), event: note.event }, session);
+    if let Some(missing) = subject.missing.first() {
+        return Err(Misplaced::Lacks(*missing));
+    }
+    let (direction, marks) = (Direction::of(step, session).with(&subject), Marks::of(step, session));
     Ok(PlacedNote {
         at: session.cursor(),
         text: direction.renamed(&step.text, session),
@@ -172,5 +190,6 @@ fn at_cursor(note: &Note, before: &Cards, session: &dyn Session) -> Result<Place
         changes: before.changes(&marks, changes.as_deref(), session),
         direction,
         marks,
+        subject: Rc::new(subject),
     })
 }

@@ -1,11 +1,11 @@
-//! Parses the keys with which a lesson directs its picture and its run: `show`, `wrong` and `rerun`.
+//! Parses the keys with which a lesson directs its picture and its run: `show`, `subject`, `wrong` and `rerun`.
 
 use super::Reader;
-use super::lesson::{bilingual, text};
+use super::lesson::{bilingual, text, written};
 use super::picture::picture;
 use crate::file::misread::{Misread, Pair, Table};
 use crate::file::value::{Fields, Read, Value};
-use crate::lesson::{Rerun, Show};
+use crate::lesson::{NamedSubject, Rerun, Show, Written};
 use crate::open::open_unhashed;
 use crate::problem::Problem;
 use crate::stored::config::set_config;
@@ -75,6 +75,20 @@ impl Reader<'_> {
             all.push((node, label(value)?));
         }
         Ok(all)
+    }
+
+    /// A `subject` table.
+    pub(super) fn subject(&self, value: Value<'_, '_>) -> Read<NamedSubject<Written>> {
+        let strings = |value: Value<'_, '_>| value.list()?.into_iter().map(Value::string).collect::<Read<Vec<_>>>();
+        let mut fields = value.table()?;
+        let acts = fields.read("acts", |value| filter(value, |it| written(&it)))?.flatten();
+        let mut rows = Vec::new();
+        for (name, labels) in fields.read("rows", Value::table)?.map(|table| table.entries()).unwrap_or_default() {
+            rows.push((self.target_called(&name, &labels)?, strings(labels)?));
+        }
+        let counts = fields.read("counts", strings)?.unwrap_or_default();
+        fields.done()?;
+        Ok(NamedSubject { acts, rows, counts })
     }
 
     /// A `wrong` table: a label by node or role.

@@ -3,7 +3,7 @@
 use super::{Reader, playable};
 use crate::file::misread::{Misread, Table};
 use crate::file::value::{Fields, Read, Value};
-use crate::lesson::{Answer, Lesson, Pick, Show, Step, Written};
+use crate::lesson::{Answer, Lesson, NamedSubject, Pick, Show, Step, Written};
 use crate::model::Scenario;
 use crate::open::open_unhashed;
 use crate::problem::Problem;
@@ -81,6 +81,7 @@ pub(super) fn only_text(text: Bilingual) -> Step<Written> {
         text,
         caption: None,
         show: Show::default(),
+        subject: NamedSubject::default(),
         look: Vec::new(),
         wrong: Vec::new(),
         diagram: false,
@@ -164,6 +165,7 @@ impl Reader<'_> {
         let caption = pair(&mut fields, "caption", "caption-zh")?;
         let show = fields.read("show", |value| self.show(value, usual))?.unwrap_or_else(|| usual.clone());
         let wrong = fields.read("wrong", |value| self.wrong(value))?.unwrap_or_default();
+        let subject = fields.read("subject", |value| self.subject(value))?.unwrap_or_default();
         let rerun = self.rerun(&mut fields)?;
         let look = fields.read("look", |value| value.list()?.into_iter().map(|it| self.target(it)).collect())?;
         let diagram = fields.read("diagram", Value::bool)?.unwrap_or(false);
@@ -186,7 +188,22 @@ impl Reader<'_> {
         let look = look.unwrap_or_default();
         let deeds = deeds.unwrap_or_default();
         let answers = answers.unwrap_or_default();
-        Ok(Step { text, caption, show, look, wrong, diagram, table, pick, deeds, answers, until, lasts, rerun })
+        Ok(Step {
+            text,
+            caption,
+            show,
+            subject,
+            look,
+            wrong,
+            diagram,
+            table,
+            pick,
+            deeds,
+            answers,
+            until,
+            lasts,
+            rerun,
+        })
     }
 
     fn pick(&self, value: Value<'_, '_>) -> Read<Pick> {

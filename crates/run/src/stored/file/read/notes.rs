@@ -137,8 +137,10 @@ impl Reader<'_> {
         let changes = fields.read("changes", |value| filter(value, Value::string))?.flatten();
         let show = unless_outdated(hash.is_some(), fields.read("show", |value| self.show(value, usual)))?;
         let show = show.unwrap_or_else(|| usual.clone());
+        let subject = unless_outdated(hash.is_some(), fields.read("subject", |value| self.subject(value)))?;
         fields.done()?;
-        let step = Step { caption, show, look: look.unwrap_or_default(), wrong, until, lasts, ..only_text(text) };
+        let (look, subject) = (look.unwrap_or_default(), subject.unwrap_or_default());
+        let step = Step { caption, show, subject, look, wrong, until, lasts, ..only_text(text) };
         Ok(Note { step, event, hash, changes })
     }
 

@@ -27,6 +27,10 @@ impl Lane {
         let Lane { start, control, end } = Lane::middle_line(from, to, bend);
         Lane { start: start.plus(aside), control: control.plus(aside), end: end.plus(aside) }
     }
+    /// The straight way from one point to another.
+    pub fn straight(start: Point, end: Point) -> Lane {
+        Lane { start, control: start.toward(end, 0.5), end }
+    }
     /// The line between the two lanes of a link.
     pub fn middle_line(from: Rect, to: Rect, bend: f64) -> Lane {
         let control = from.middle.control_toward(to.middle, bend);
@@ -60,6 +64,10 @@ impl Lane {
     /// Small boxes that cover it.
     pub fn boxes(self) -> impl Iterator<Item = Rect> {
         self.start.boxes_along(self.control, self.end)
+    }
+    /// Its length, in pixels.
+    pub fn length(&self) -> f64 {
+        self.points().zip(self.points().skip(1)).map(|(a, b)| a.distance(b)).sum()
     }
     /// Its distance from a place.
     pub fn distance(&self, from: Point) -> f64 {

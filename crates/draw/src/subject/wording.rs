@@ -1,0 +1,111 @@
+//! The words on the labels of a subject. Each function gives several wordings, the fullest first.
+
+use super::{Backdrop, Form};
+use crate::message_label::{self, Wording, in_words};
+use crate::phrase::{Look, Phrase, Typesetter};
+use crate::requests::request_row;
+use crate::wording::Term;
+use crate::{Glance, wording};
+use netsplit_protocols::label;
+use netsplit_protocols::picture::Progress;
+use netsplit_sim::card::{Item, Quorum, Row, words};
+use netsplit_sim::{InterventionKind, told};
+use netsplit_teaching::lesson::subject::{Acts, Labelled, Mark, Message, Said};
+
+/// The room for the items of a row, and less of it. In pixels.
+const ROOMS: [f64; 2] = [240.0, 130.0];
+
+pub(super) fn of_acts(acts: &Labelled, backdrop: &dyn Backdrop, glance: &Glance) -> (Form, Vec<Phrase>) {
+    let (form, mut phrases) = match &acts.what {
+        Acts::Messages(messages, said) => of_message(&messages[0], said, backdrop, glance),
+        Acts::Mark(.., mark) => of_mark(mark, glance),
+    };
+    if acts.times > 1 {
+        let times = glance.lang.pick(told!("{} times", "{} 次", acts.times));
+        phrases.iter_mut().for_each(|phrase| phrase.append(Phrase::of(times.clone(), Look::Note, false)));
+    }
+    (form, phrases)
+}
+
+fn of_message(message: &Message, said: &Said, backdrop: &dyn Backdrop, glance: &Glance) -> (Form, Vec<Phrase>) {
+    let mut said = said.clone();
+    glance.now.direction().trim(&mut said.content.items);
+    let worded = |(is_long, has_figures)| {
+        message_label::phrase(&said, message.row.tag, message.row.name.to, glance, Wording { is_long, has_figures })
+    };
+    let usual = [(true, true), (true, false), (false, false)].map(worded);
+    let mut phrases = whole(backdrop.words(message, glance).into_iter().chain(usual));
+    let is_lost = message.progress == Progress::Lost;
+    if is_lost {
+        let lost = Phrase::of(wording::say(glance.lang, Term::Lost).to_owned(), Look::Warning, false);
+        phrases.iter_mut().for_each(|phrase| phrase.append(lost.clone()));
+    }
+    (if is_lost || said.is_lie { Form::BadMessage } else { Form::Message }, phrases)
+}
+
+fn of_mark(mark: &Mark, glance: &Glance) -> (Form, Vec<Phrase>) {
+    let lang = glance.lang;
+    let plain = |text: String| vec![Phrase::of(text, Look::Name, false)];
+    match mark {
+        Mark::Timeout(name) => {
+            let name = in_words(lang.of(label(name)));
+            let whole = lang.pick(told!("timer fires: {name}", "定时器触发：{name}"));
+            (Form::Tag, [plain(whole), plain(lang.of(words("timer fires", "定时器触发")).to_owned())].concat())
+        }
+        Mark::Request(request) => {
+            (Form::Tag, of_row(&request_row(request, glance.now.cursor().time, glance.asked), glance))
+        }
+        Mark::Fault(kind) => {
+            let text = match kind {
+                InterventionKind::Crash => lang.of(words("crashes", "崩溃")),
+                InterventionKind::Wipe => lang.of(words("loses its disk", "丢失磁盘")),
+                InterventionKind::Restart => lang.of(words("restarts", "重启")),
+                InterventionKind::Pause => lang.of(words("pauses", "暂停")),
+                InterventionKind::Resume => lang.of(words("goes on", "继续运行")),
+                InterventionKind::Fire => lang.of(words("timer fires", "定时器触发")),
+                InterventionKind::Clock => lang.of(words("its clock is skewed", "时钟被调偏")),
+                InterventionKind::Disk => lang.of(words("its disk changes speed", "磁盘速度改变")),
+                InterventionKind::Partition => lang.of(words("the network splits", "网络分区")),
+                InterventionKind::Heal => lang.of(words("the network heals", "网络恢复")),
+                InterventionKind::Cut => lang.of(words("a link is cut", "链路被切断")),
+                InterventionKind::Mend => lang.of(words("a link works again", "链路恢复")),
+                other => wording::deed(lang, *other),
+            };
+            let is_fault = kind.is_crash() || *kind == InterventionKind::Pause;
+            (if is_fault { Form::Fault } else { Form::Tag }, plain(text.to_owned()))
+        }
+    }
+}
+
+pub(super) fn of_row(row: &Row, glance: &Glance) -> Vec<Phrase> {
+    let typesetter = Typesetter { names: glance.names(), lang: glance.lang };
+    whole(ROOMS.map(|room| {
+        let mut phrase = Phrase::of(glance.lang.either(&row.label).to_owned(), Look::Name, false);
+        phrase.append(typesetter.row(row, None, room));
+        phrase
+    }))
+}
+
+/// What its members have done, who they are, and how many are needed.
+pub(super) fn of_count(count: &Quorum, glance: &Glance) -> Vec<Phrase> {
+    let typesetter = Typesetter { names: glance.names(), lang: glance.lang };
+    let votes = Item::votes(count.members.iter().copied(), count.needed);
+    let members = Vec::from_iter(count.members.iter().copied().map(Item::Node));
+    whole(
+        [&members[..], &[]].map(|members| {
+            typesetter.phrase(&[&count.label[..], members, std::slice::from_ref(&votes)].concat(), None)
+        }),
+    )
+}
+
+/// Those wordings that are not cut, each once. If all are cut, it is the first.
+fn whole(phrases: impl IntoIterator<Item = Phrase>) -> Vec<Phrase> {
+    let mut phrases: Vec<Phrase> = phrases.into_iter().filter(|it| !it.pieces.is_empty()).collect();
+    phrases.dedup();
+    if phrases.iter().all(|it| it.is_cut) {
+        phrases.truncate(1);
+    } else {
+        phrases.retain(|it| !it.is_cut);
+    }
+    phrases
+}
