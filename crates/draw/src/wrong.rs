@@ -2,8 +2,9 @@
 
 use super::geometry::{Point, Rect, point};
 use super::metrics::Font;
-use super::surface::Align;
+use super::surface::{Align, Meaning};
 use super::{Palette, Surface, signs};
+use netsplit_sim::NodeId;
 
 /// A wider tag would cover the picture, so its node has only the outline. In pixels.
 pub(super) const WIDEST: f64 = 250.0;
@@ -54,7 +55,7 @@ fn offsets(node: Rect, size: Point) -> Vec<(f64, f64)> {
 
 /// Strokes the current path, which is the outline in the box `node`, in red, and paints a tag with a word.
 /// Its sign is that of [`Look::No`](super::phrase::Look::No).
-pub(super) fn paint(surface: &Surface, palette: &Palette, node: Rect, word: &str, tag: Option<Rect>) {
+pub(super) fn paint(surface: &Surface, palette: &Palette, (id, word): &(NodeId, String), node: Rect, tag: Option<Rect>) {
     surface.stroke(&palette.danger, 2.5);
     let Some(tag) = tag else { return };
     // A stem joins it to the outline, which is a circle if the node is as wide as high.
@@ -70,5 +71,7 @@ pub(super) fn paint(surface: &Surface, palette: &Palette, node: Rect, word: &str
     surface.begin_path();
     signs::exclamation_mark(surface, left.plus(point(10.0, 0.0)), 5.0);
     surface.fill(&palette.surface);
-    surface.text(word, left.x + 17.0, left.y, &palette.fonts.small_strong, &palette.surface, Align::Start);
+    surface.standing_for(&[Meaning::Wrong(*id)], || {
+        surface.text(word, left.x + 17.0, left.y, &palette.fonts.small_strong, &palette.surface, Align::Start);
+    });
 }

@@ -78,50 +78,9 @@ fn every_wrong_answer_has_its_own_explanation_in_both_languages() {
     }
 }
 
-/// The words of the cards, requests and messages that a step shows.
-fn shown(session: &dyn Session, direction: &Direction) -> Vec<String> {
-    let names = session.names();
-    let cards = (0..).zip(picture::cards(session)).filter(|(node, _)| direction.shows_node(NodeId(*node)));
-    let mut texts: Vec<_> = cards.map(|(_, card)| card::Card::new(direction.rows(&card.rows)).text(names)).collect();
-    let mail = direction.mail(session);
-    let is_shown = |id| mail.iter().any(|mail| mail.id == id);
-    texts.extend(picture::in_flight(session, &is_shown).iter().map(|(_, content)| content.text(names)));
-    for request in picture::requests(session).into_iter().filter(|request| direction.shows_node(request.node)) {
-        texts.push(request.asked.text(names));
-        texts.extend(request.answer.map(|(items, _)| card::text(&items, names)));
-    }
-    // Phases keep the messages that have arrived.
-    if let Some(Body::Phases(phases)) = picture::own(session, &mut Default::default()).map(|it| it.body) {
-        let arrows = phases.rounds.iter().flat_map(|round| &round.columns).flat_map(|column| &column.arrows);
-        texts.extend(arrows.map(|arrow| card::text(&arrow.items, names)));
-    }
-    texts.iter().flat_map(|text| text.en.split([' ', ',', ';', ':', '(', ')'])).map(str::to_owned).collect()
-}
-
 fn values(text: &str) -> Vec<Value> {
     let value = |piece| if let Piece::Value(value) = piece { Some(value) } else { None };
     lesson::pieces(text).into_iter().filter_map(value).collect()
-}
-
-/// The last step is left out: it suggests values to try.
-#[test]
-fn every_value_that_a_step_names_is_in_its_picture() {
-    let mut missing = Vec::new();
-    for (name, lesson) in lessons() {
-        let mut session = lesson::begin(&lesson).expect("it can be played");
-        for (number, step) in (1..).zip(&lesson.steps[..lesson.steps.len() - 1]) {
-            let direction = Direction::of(step, &*session);
-            let mut words = shown(&*session, &direction);
-            lesson::take(step, &mut session, Time::ZERO + LONGEST).expect("its deed is possible");
-            words.extend(shown(&*session, &direction));
-            let texts = step.caption.iter().chain([&step.text]);
-            for value in texts.flat_map(|text| [&text.en, &text.zh]).flat_map(|text| values(text)) {
-                let is_shown = words.iter().any(|word| word.trim_end_matches('?') == value.to_string());
-                missing.extend((!is_shown).then(|| format!("{name}, step {number}: {value} is not among {words:?}")));
-            }
-        }
-    }
-    assert!(missing.is_empty(), "{}", missing.join("\n"));
 }
 
 #[test]

@@ -10,5 +10,6 @@ mod notes;
 mod own_notes;
 mod puzzles;
 mod search;
+mod subject;
 mod theory;
 mod valency;

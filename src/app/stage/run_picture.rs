@@ -125,12 +125,12 @@ impl RunPicture {
         surface.take_recording()
     }
 
-    /// What the marked nodes are called in the latest picture, and the words on their tags.
+    /// The marked nodes, and the tags of the wrong ones.
     #[cfg(test)]
-    pub fn marked_words(&self, run: &dyn Session) -> Vec<String> {
-        let names = Glance::bare(run, &self.now, &self.asked).names();
-        let nodes = self.marked.iter().chain(self.wrong.iter().map(|(node, _)| node));
-        nodes.map(|node| &names[node.index()]).chain(self.wrong.iter().map(|(_, word)| word)).cloned().collect()
+    pub fn marks(&self) -> Vec<netsplit_draw::surface::Meaning> {
+        use netsplit_draw::surface::Meaning;
+        let wrong = || self.wrong.iter().map(|(node, _)| *node);
+        self.marked.iter().copied().chain(wrong()).map(Meaning::Node).chain(wrong().map(Meaning::Wrong)).collect()
     }
 
     /// Goes on from a note, as playing does.

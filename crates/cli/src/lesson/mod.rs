@@ -13,13 +13,14 @@ use misses::Before;
 use netsplit_analysis::transcript::Transcript;
 use netsplit_run::puzzle::Effect;
 use netsplit_run::{Refusal, Session, file};
-use netsplit_sim::{EventId, Target, Time};
+use netsplit_sim::{EventId, Localise, Target, Time};
 use netsplit_teaching::address::Address;
 use netsplit_teaching::lesson::puzzle::play_start;
-use netsplit_teaching::lesson::{Direction, Lesson, NAMES, Picking, Step, unseen};
+use netsplit_teaching::lesson::{Attempt, Direction, Lesson, NAMES, Picking, Step, unseen};
 use netsplit_teaching::{PUZZLES, lesson};
 use netsplit_text::Bilingual;
 use std::io::Write;
+use std::rc::Rc;
 
 /// Plays a lesson, or lists those that there are.
 pub fn lesson(how: &LessonArgs, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
@@ -114,6 +115,14 @@ fn play(
         let mistake = format!("NEVER OCCURS, in `{}` of step {}: {}", it.key, it.place + 1, it.name);
         writeln!(out, "\n{mistake}")?;
         mistakes.push(mistake);
+    }
+    for place in (0..lesson.steps.len()).filter(|_| lesson.puzzle.is_none()) {
+        let (attempt, session) = Attempt::begin(Rc::new(lesson.clone()), place).map_err(failed)?;
+        for missing in attempt.subject(&*session).missing {
+            let mistake = format!("step {}: {}", place + 1, say(&missing.localise()));
+            writeln!(out, "\n{mistake}")?;
+            mistakes.push(mistake);
+        }
     }
     Ok(mistakes)
 }

@@ -2,7 +2,6 @@
 //! the picture forgets what the way there has needed.
 
 use super::ClusterView;
-use super::cards::CardLayer;
 use super::layout::Demand;
 use crate::{Asked, Glance, Language, LessonStep, Now};
 use netsplit_protocols::picture::PictureKind;
@@ -56,7 +55,7 @@ impl ClusterView {
     /// Notes that show the same nodes and rows share their seats.
     pub(super) fn arrive_at_note(&mut self) {
         self.another_future();
-        self.cards = CardLayer::default();
+        (self.cards, self.pills) = Default::default();
         (self.demand, self.needs_captions) = (Demand::default(), false);
         let shown = &self.direction;
         let is_alike =

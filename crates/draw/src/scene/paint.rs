@@ -4,7 +4,7 @@ use super::{Colour, Pen, Scene, Seat, Shape};
 use crate::geometry::{Rect, point};
 use crate::metrics::Font;
 use crate::palette::{Ink, Palette};
-use crate::surface::{Align, Surface};
+use crate::surface::{Align, Meaning, Surface};
 use crate::{gaps, marks, signs};
 use netsplit_analysis::picture::Symbol;
 use netsplit_run::NodeNow;
@@ -147,7 +147,9 @@ impl Seat {
                 ink = fill.text();
             }
         }
-        surface.text(&name, at.x, at.y, &palette.fonts.name, &ink.ink(palette), Align::Middle);
+        surface.standing_for(&[Meaning::Node(now.id)], || {
+            surface.text(&name, at.x, at.y, &palette.fonts.name, &ink.ink(palette), Align::Middle);
+        });
         paint_fault(surface, palette, now, body);
     }
 }

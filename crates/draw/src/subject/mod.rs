@@ -19,6 +19,7 @@ use crate::surface::{Meaning, Recording};
 use crate::{Glance, Palette, Surface, Thing};
 use netsplit_analysis::picture::Act;
 use netsplit_protocols::picture::Progress;
+use netsplit_sim::card::Value;
 use netsplit_sim::{EventId, NodeId};
 use netsplit_teaching::lesson::Subject;
 use netsplit_teaching::lesson::subject::{Acts, Labelled, Message};
@@ -40,6 +41,10 @@ pub(crate) trait Backdrop {
     /// The share of its lane after which something stops a lost message.
     fn barrier(&self, _lane: Lane) -> Option<f64> {
         None
+    }
+    /// The values that the picture draws dashed.
+    fn pending(&self) -> &[Value] {
+        &[]
     }
     /// The words for a message, if the picture has better ones than the usual.
     fn words(&self, _message: &Message, _glance: &Glance) -> Option<Phrase> {
@@ -108,8 +113,8 @@ impl SubjectLayer {
             let Some(way) = backdrop.way(message, glance) else { continue };
             needs_numbers |= matches!(way, Way::Between(..));
             let lane = route::lane(way, message, backdrop, &placer);
+            let lane = placer.add_arrow(lane, message.progress == Progress::Lost);
             let is_lie = matches!(&label.what, Acts::Messages(_, said) if said.is_lie);
-            placer.add_arrow(lane);
             layer.arrows.push(Arrow { message: *message, lane, is_lie });
         }
         // Along a time axis, the order can be seen.

@@ -1,6 +1,6 @@
 //! Paints the layer: its arrows, and over them its labels.
 
-use super::placing::{NUMBER, PADDING};
+use super::placing::{HEAD, NUMBER, PADDING};
 use super::{Arrow, Form, Label, SubjectLayer};
 use crate::geometry::point;
 use crate::message_lane::Lane;
@@ -10,9 +10,8 @@ use crate::{Glance, Palette, Surface, Thing, gaps, marks, signs};
 use netsplit_protocols::picture::Progress;
 use netsplit_run::Selection;
 
-/// The width of an arrow's line, and the length of its head. In pixels.
+/// The width of an arrow's line, in pixels.
 const WIDTH: f64 = 2.25;
-const HEAD: f64 = 12.0;
 
 impl SubjectLayer {
     pub fn paint(&self, surface: &Surface, palette: &Palette, glance: &Glance) {
@@ -42,8 +41,7 @@ impl SubjectLayer {
     fn arrow(&self, Arrow { message, lane, is_lie }: &Arrow, width: f64, surface: &Surface, palette: &Palette) {
         let is_lost = message.progress == Progress::Lost;
         let ink = if is_lost || *is_lie { &palette.danger } else { &palette.accent };
-        let [start, control, end] = gaps::before_words([lane.start, lane.control, lane.end], HEAD, &self.in_front);
-        let lane = Lane { start, control, end };
+        let lane = *lane;
         // The line ends within the head, which would otherwise lose its tip.
         let line = if is_lost { lane } else { lane.until(1.0 - 0.7 * HEAD / lane.length().max(HEAD)) };
         let flown = if let Progress::InFlight(part) = message.progress { 0.7 * part as f64 / 1_000.0 } else { 1.0 };

@@ -1,5 +1,5 @@
-//! Finds places for labels, and says what a way costs an arrow. A label never covers a word, a node or the tip of an arrow. Among the
-//! places that are left, it takes the one that is nearest and hides least.
+//! Finds places for labels, and says what a way costs an arrow. A label covers no other, and no tip of an arrow. It covers a word
+//! or a node only if the picture is full. Among the free places, it takes the one that is nearest and hides least.
 
 use super::{Form, Label};
 use crate::geometry::{Point, Rect, point};
@@ -15,7 +15,9 @@ pub(super) const PADDING: f64 = 8.0;
 pub(super) const NUMBER: f64 = 18.0;
 /// The distance that it keeps from what it must not cover.
 const CLEAR: f64 = 3.0;
-/// The size of an arrow's head or cross.
+/// The length of an arrow's head.
+pub(super) const HEAD: f64 = 12.0;
+/// The size of its head or its cross.
 const TIP: Point = point(16.0, 16.0);
 /// Arrows are looked at in steps of this length.
 const STEP: f64 = 6.0;
@@ -24,6 +26,8 @@ const DISTANCES: [f64; 12] = [5.0, 14.0, 26.0, 40.0, 58.0, 80.0, 105.0, 135.0, 1
 const DIRECTIONS: u32 = 16;
 /// A label takes its next shorter wording rather than go so much further away.
 const PER_WORDING: f64 = 70.0;
+/// The cost of covering a word or a node. Every free place costs less, so only a full picture has that.
+const COVERING: f64 = 10_000.0;
 
 /// What a label belongs to.
 pub(super) enum Target {
@@ -72,9 +76,17 @@ impl Placer {
             .collect()
     }
 
-    pub fn add_arrow(&mut self, lane: Lane) {
-        self.taken.push(Rect { middle: lane.end.minus(lane.along(1.0).times(3.0)), size: TIP });
+    /// Adds an arrow, which ends earlier if its tip would lie on a word. Returns what is left of it.
+    pub fn add_arrow(&mut self, whole: Lane, ends_in_cross: bool) -> Lane {
+        let tip = |lane: &Lane| {
+            let back = if ends_in_cross { 0.0 } else { HEAD / 2.0 };
+            Rect { middle: lane.end.minus(lane.along(1.0).times(back)), size: TIP }
+        };
+        let is_clear = |lane: &Lane| !self.picture.words.iter().any(|word| word.overlaps(tip(lane).grown(-1.0)));
+        let lane = (12..=40).rev().map(|step| whole.until(f64::from(step) / 40.0)).find(is_clear).unwrap_or(whole);
+        self.taken.push(tip(&lane));
         self.arrows.push((lane, points(lane)));
+        lane
     }
 
     pub fn has_room_for_tip(&self, at: Point) -> bool {
@@ -114,7 +126,7 @@ impl Placer {
         cost
     }
 
-    /// Places a label with one of some wordings, the best first. Nothing if the picture is full.
+    /// Places a label with one of some wordings, the best first. Nothing if other labels leave no room.
     pub fn label(
         &mut self,
         target: &Target,
@@ -143,7 +155,7 @@ impl Placer {
 
     /// Places a number by itself on an arrow.
     pub fn number_on(&mut self, lane: Lane, number: usize, form: Form) -> Option<Label> {
-        let rect = self.cheapest(spots_on(lane, point(NUMBER, NUMBER)), f64::MAX)?.rect;
+        let rect = self.cheapest(spots_on(lane, point(NUMBER, NUMBER)), COVERING)?.rect;
         self.taken.push(rect);
         Some(Label { rect, number: Some(number), phrase: Phrase::default(), form, tie: None, meanings: Vec::new() })
     }
@@ -214,8 +226,12 @@ impl Placer {
     fn cost_of_label(&self, spot: &Spot) -> Option<f64> {
         let rect = spot.rect.grown(CLEAR);
         let is_inside = self.room.contains(spot.rect.corner()) && self.room.contains(spot.rect.at(1.0, 1.0));
-        if !is_inside || self.nodes.iter().chain(&self.taken).chain(&self.picture.words).any(|it| it.overlaps(rect)) {
+        if !is_inside || self.taken.iter().any(|it| it.overlaps(rect)) {
             return None;
+        }
+        let covered = self.nodes.iter().chain(&self.picture.words).filter(|it| it.overlaps(rect)).count();
+        if covered > 0 {
+            return Some(COVERING * covered as f64);
         }
         let mut cost = 45.0 * self.picture.signs.iter().filter(|it| it.overlaps(spot.rect)).count() as f64;
         cost += 1.5 * self.picture.lines.iter().filter(|at| spot.rect.contains(**at)).count() as f64;

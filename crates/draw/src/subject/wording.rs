@@ -4,6 +4,7 @@ use super::{Backdrop, Form};
 use crate::message_label::{self, Wording, in_words};
 use crate::phrase::{Look, Phrase, Typesetter};
 use crate::requests::request_row;
+use crate::scene::mark_pending;
 use crate::wording::Term;
 use crate::{Glance, wording};
 use netsplit_protocols::label;
@@ -30,6 +31,7 @@ pub(super) fn of_acts(acts: &Labelled, backdrop: &dyn Backdrop, glance: &Glance)
 fn of_message(message: &Message, said: &Said, backdrop: &dyn Backdrop, glance: &Glance) -> (Form, Vec<Phrase>) {
     let mut said = said.clone();
     glance.now.direction().trim(&mut said.content.items);
+    mark_pending(&mut said.content.items, backdrop.pending());
     let worded = |(is_long, has_figures)| {
         message_label::phrase(&said, message.row.tag, message.row.name.to, glance, Wording { is_long, has_figures })
     };

@@ -4,16 +4,20 @@ use super::outline::Outlined;
 use super::recording::{Form, Recording};
 use crate::geometry::{Point, Rect, point};
 use netsplit_analysis::picture::Act;
-use netsplit_sim::MsgId;
+use netsplit_sim::{MsgId, NodeId};
 
 /// A larger fill is a background, and no sign or value. In pixels.
 const LARGEST_SIGN: Point = point(130.0, 60.0);
 /// A line is looked at in steps of so many pixels.
 const LINE_STEP: f64 = 8.0;
 
-/// The part of a subject that a shape stands for.
+/// What a shape stands for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Meaning {
+    /// The name of a node.
+    Node(NodeId),
+    /// The word on the tag of a node that is marked as wrong.
+    Wrong(NodeId),
     /// The line of a message's arrow.
     Line(MsgId),
     /// Its head, or the cross where it is lost.

@@ -3,6 +3,7 @@
 
 use super::{Show, Step, Subject, filled, nodes};
 use netsplit_analysis::picture;
+use netsplit_protocols::picture::PictureKind;
 use netsplit_run::{MailNow, Session};
 use netsplit_sim::card::{Item, Quorum, Row};
 use netsplit_sim::{NodeId, Time};
@@ -59,6 +60,10 @@ impl Direction {
         Direction { has_caption: true, problem: Some(times), ..Direction::of_show(show, session) }
     }
 
+    /// Whether its text is written for the diagram.
+    pub fn asks_for_diagram(&self) -> bool {
+        self.show.picture == PictureKind::Diagram
+    }
     /// The times that a diagram shows, if it does not choose them itself.
     pub fn times(&self) -> Option<&Range<Time>> {
         self.problem.as_ref().or(self.show.times.as_ref()).filter(|times| !times.is_empty())

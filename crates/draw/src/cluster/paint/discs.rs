@@ -4,7 +4,7 @@ use super::Painter;
 use crate::cluster::layout::NAMED;
 use crate::geometry::point;
 use crate::metrics::Font;
-use crate::surface::Align;
+use crate::surface::{Align, Meaning};
 use crate::{Standing, Thing, marks, signs};
 use netsplit_analysis::picture::{Symbol, tone};
 use netsplit_sim::{Condition, Manner, NodeId};
@@ -25,6 +25,10 @@ impl Painter<'_> {
         self.add_shapes(self.view.shown().filter(|node| standing(node) == Standing::Leading));
         self.surface.stroke(&self.palette.text, 2.5);
         self.add_shapes(self.view.shown().filter(|node| standing(node) == Standing::Striving));
+        // Where arrows spread a value, it matters who still passes it on. Such a disc is filled, as a large one is.
+        if self.view.arrows.is_some() {
+            self.surface.fill(&self.palette.accent);
+        }
         self.surface.stroke(&self.palette.accent, 1.75);
         for now in self.glance.now.nodes().iter().filter(|now| self.view.is_shown(now.id)) {
             if standing(&now.id) == Standing::Down && now.latest.is_some() {
@@ -56,7 +60,11 @@ impl Painter<'_> {
         let radius = self.view.radius();
         for (now, name) in self.glance.now.nodes().iter().zip(self.glance.names()).take(self.view.seated()) {
             let Some(at) = self.view.rect(now.id).map(|rect| rect.middle) else { continue };
-            let ink = if tones[now.id.index()].is_some() { &self.palette.on_fill } else { &self.palette.text };
+            let ink = match tones[now.id.index()] {
+                _ if self.view.arrows.is_some() && Standing::of(now) == Standing::Striving => &self.palette.surface,
+                Some(_) => &self.palette.on_fill,
+                None => &self.palette.text,
+            };
             if now.manner != Manner::Honest {
                 self.mask(at, radius * 1.1, &self.palette.danger, &self.palette.surface);
             } else if now.condition == Condition::Paused {
@@ -65,7 +73,9 @@ impl Painter<'_> {
                 self.surface.fill(ink);
             } else if now.condition == Condition::Up && radius >= NAMED && Font::Small.width(name) < 2.0 * radius {
                 let below = if self.symbol(now.id) == Symbol::Person { 0.62 } else { 0.0 };
-                self.surface.text(name, at.x, at.y + below * radius, &self.palette.fonts.small, ink, Align::Middle);
+                self.surface.standing_for(&[Meaning::Node(now.id)], || {
+                    self.surface.text(name, at.x, at.y + below * radius, &self.palette.fonts.small, ink, Align::Middle);
+                });
             }
         }
     }

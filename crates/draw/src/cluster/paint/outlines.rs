@@ -132,10 +132,10 @@ impl Painter<'_> {
 
     /// Marks the nodes that a lesson or the story of a failure says are wrong.
     pub(super) fn wrong_nodes(&self) {
-        for ((node, word), tag) in self.view.wrong.iter().zip(&self.view.tags) {
+        for (mark @ (node, _), tag) in self.view.wrong.iter().zip(&self.view.tags) {
             let apart = (self.room_round(*node) - 1.0).clamp(0.0, 4.5);
             self.view.outline(self.surface, *node, apart);
-            wrong::paint(self.surface, self.palette, self.rect(*node).grown(apart), word, *tag);
+            wrong::paint(self.surface, self.palette, mark, self.rect(*node).grown(apart), *tag);
         }
     }
 

@@ -110,7 +110,8 @@ pub(super) fn implied(step: &Step, stretch: Stretch, session: &dyn Session) -> V
             acts.extend(sent(event, &direction, session));
         }
     }
-    acts.extend(mentioned(&Mentions::of(&step.text.en), &direction, session));
+    let has_messages = acts.iter().any(|(_, act)| matches!(act, Act::Message(_)));
+    acts.extend(mentioned(&Mentions::of(&step.text.en), !has_messages, &direction, session));
     acts.retain(|(_, act)| nodes_of(*act, trace).into_iter().all(|node| direction.shows_node(node)));
     if acts.len() > MOST_IMPLIED {
         acts.retain(|(_, act)| matches!(act, Act::Event(_)));
@@ -147,14 +148,14 @@ fn sent(event: EventId, direction: &Direction, session: &dyn Session) -> Vec<Ord
     acts
 }
 
-/// The messages in flight whose type or value the text marks.
-fn mentioned(mentions: &Mentions, direction: &Direction, session: &dyn Session) -> Vec<Ordered> {
+/// The messages in flight whose type the text marks. A value may be on many, so it counts only if they are found `by_value`.
+fn mentioned(mentions: &Mentions, by_value: bool, direction: &Direction, session: &dyn Session) -> Vec<Ordered> {
     let mut acts = Vec::new();
     let mail = direction.mail(session);
     let is_shown = |id| mail.binary_search_by_key(&id, |it| it.id).is_ok();
     for (id, content) in picture::in_flight(session, &is_shown) {
         let Some(row) = session.trace().message(id) else { continue };
-        if mentions.has_type(row.tag.name) || mentions.has_value(&content.items) {
+        if mentions.has_type(row.tag.name) || (by_value && mentions.has_value(&content.items)) {
             acts.push(((row.cause, true), Act::Message(id)));
         }
     }

@@ -24,15 +24,17 @@ pub struct Drawn {
     pub name: String,
     format: Format,
     text: Bilingual,
+    /// A step's caption, whose values must be drawn, too.
+    pub caption: Option<Bilingual>,
     /// The name of its picture.
     picture: &'static str,
     subject: Rc<Subject>,
     /// The messages of the subject, with their ends and their fates.
     messages: Vec<String>,
-    /// The parts of the subject that it lacks.
+    /// What it lacks of those, and of its subject.
     undrawn: Vec<String>,
-    /// The names of the nodes that it marks, and the words on their tags.
-    marked: Vec<String>,
+    /// The nodes that it marks, and their tags.
+    marked: Vec<Meaning>,
     /// The words of the tags that do not clearly belong to their nodes.
     stray_tags: Vec<String>,
     recording: Recording,
@@ -47,15 +49,19 @@ impl Drawn {
                 let progress = format!("{:?}", it.progress);
                 format!("{} {}", act_in_words(Act::Message(it.id), figure.run), progress.split('(').next().unwrap())
             };
+            let marked = picture.marks();
+            let unmarked = marked.iter().filter(|it| recording.texts_of(**it).next().is_none()).map(|it| Undrawn::Missing(*it));
+            let lacks = unmarked.chain(undrawn(&subject, &recording)).map(|it| in_words(it, figure.run)).collect();
             Drawn {
                 name: format!("{name} {}", figure.place + 1),
                 format: *format,
                 text: figure.text.clone(),
+                caption: None,
                 picture: picture.kind.name(),
                 messages: subject.messages().map(fate).collect(),
-                undrawn: undrawn(&subject, &recording).into_iter().map(|it| in_words(it, figure.run)).collect(),
+                undrawn: lacks,
                 subject,
-                marked: picture.marked_words(figure.run),
+                marked,
                 stray_tags: picture.stray_tags(),
                 recording,
             }
@@ -68,8 +74,8 @@ impl Drawn {
         let (background, lang) = (&Palette::of_site()[0].surface, self.format.lang);
         let mut found: Vec<(String, Point)> =
             self.recording.flaws(background).into_iter().map(|(flaw, at)| (flaw.to_string(), at)).collect();
-        let mut missing: Vec<String> = self.marked.iter().filter(|words| !self.has(words)).cloned().collect();
-        for piece in pieces(lang.either(&self.text)) {
+        let mut missing = Vec::new();
+        for piece in self.caption.iter().chain([&self.text]).flat_map(|text| pieces(lang.either(text))) {
             let Piece::Value(value) = piece else { continue };
             let value = lang.pick(value_text(&value));
             if !self.has_value(&value) && !after.is_some_and(|after| after.has_value(&value)) {
@@ -98,7 +104,8 @@ impl Drawn {
     pub fn digest(&self) -> String {
         let mut drawn: Vec<&str> = self.recording.texts().chain(self.messages.iter().map(String::as_str)).collect();
         drawn.sort_unstable();
-        reviews::digest(&[&[&*self.text.en, self.picture], &drawn[..], &[&self.marked.join(" ")]].concat())
+        let marked = Vec::from_iter(self.marked.iter().flat_map(|it| self.recording.texts_of(*it).next())).join(" ");
+        reviews::digest(&[&[&*self.text.en, self.picture], &drawn[..], &[&marked]].concat())
     }
 
     fn has(&self, words: &str) -> bool {
@@ -136,6 +143,8 @@ fn in_words(undrawn: Undrawn, run: &dyn Session) -> String {
         Undrawn::Covered(meaning) => (meaning, "is covered"),
     };
     match meaning {
+        Meaning::Node(node) => format!("{} {lack}", run.names()[node.index()]),
+        Meaning::Wrong(node) => format!("the tag of {} {lack}", run.names()[node.index()]),
         Meaning::Line(id) => format!("the line of {} {lack}", act_in_words(Act::Message(id), run)),
         Meaning::Tip(id) => format!("the tip of {} {lack}", act_in_words(Act::Message(id), run)),
         Meaning::Label(act) => format!("the label of {} {lack}", act_in_words(act, run)),

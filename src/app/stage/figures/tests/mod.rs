@@ -168,6 +168,9 @@ fn the_figure_of_every_step_can_be_read_and_has_its_subject() {
             continue;
         }
         for (place, step) in lesson::read(&text).unwrap().steps.iter().enumerate() {
+            // The last step suggests values to try.
+            let caption = step.caption.as_ref().filter(|_| place + 1 < steps.len());
+            steps[place].iter_mut().for_each(|drawn| drawn.caption = caption.cloned());
             found.add(&steps[place], steps.get(place + 1).filter(|_| !step.is_read()));
         }
     }
@@ -185,7 +188,7 @@ fn flaws_of(note: &str) -> Vec<String> {
 fn a_note_that_marks_a_hidden_node_or_another_value_is_found() {
     let note = "when = 'time >= 300ms'\ntext = '[[x=1]], not [[x=77]].'\n\
         look = ['n1', 'n2']\nshow = { picture = 'logs', nodes = ['n1', 'n3'] }";
-    assert_eq!(flaws_of(note), ["mine 1 1068 En: n2 is not drawn", "mine 1 1068 En: x=77 is not drawn"]);
+    assert_eq!(flaws_of(note), ["mine 1 1068 En: x=77 is not drawn", "mine 1 1068 En: n2 is not drawn"]);
 }
 
 #[test]
