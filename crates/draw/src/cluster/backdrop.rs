@@ -4,11 +4,15 @@ use super::ClusterView;
 use super::cards::Form;
 use super::typeset;
 use crate::geometry::{Point, Rect, point};
+use crate::message_label::{self, Wording};
 use crate::message_lane::Lane;
+use crate::phrase::{Phrase, Typesetter};
 use crate::subject::{Backdrop, Way};
 use crate::{Glance, Palette, Surface};
+use netsplit_analysis::picture::raft_message;
+use netsplit_sim::card::{Item, Value};
 use netsplit_sim::{EventId, NodeId};
-use netsplit_teaching::lesson::subject::Message;
+use netsplit_teaching::lesson::subject::{Acts, Message};
 
 /// Among more nodes than this, a label may cover some. They are dots then.
 const MOST_NODES: usize = 200;
@@ -42,7 +46,43 @@ impl Backdrop for ClusterView {
         let symbol = self.texts.get(node.index()).map(|text| point(text.symbol_width, typeset::SYMBOL));
         Some(symbol.filter(|_| is_person).map_or(rect, |size| Rect::from_corner(rect.corner(), size)))
     }
+    fn words(&self, message: &Message, glance: &Glance) -> Option<Phrase> {
+        if let Some((_, own)) = self.scene.iter().flat_map(|scene| &scene.wordings).find(|(id, _)| *id == message.id) {
+            return Some(own.clone());
+        }
+        if let Some(entry) = self.entry_of_arrows(message, glance) {
+            return Some(entry);
+        }
+        let names_type = glance.now.step.as_ref().is_some_and(|it| it.mentions.has_type(message.row.tag.name));
+        let (name, mut items) = raft_message(glance.session, message.id, names_type)?;
+        glance.now.direction().trim(&mut items);
+        items.insert(0, name);
+        Some(Typesetter { names: glance.names(), lang: glance.lang }.phrase(&items, None))
+    }
+    fn pending(&self) -> &[Value] {
+        self.scene.as_ref().map_or(&[], |scene| &scene.pending)
+    }
     fn barrier(&self, lane: Lane) -> Option<f64> {
         self.break_on(lane).filter(|_| !self.partition.is_empty())
+    }
+}
+
+impl ClusterView {
+    /// Where the large figures are about one node, so is a message that has an entry for each.
+    fn entry_of_arrows(&self, message: &Message, glance: &Glance) -> Option<Phrase> {
+        let caption = &self.arrows.as_ref()?.caption;
+        let about = caption.iter().find(|item| matches!(item, Item::Node(_)))?;
+        let said = glance.now.subject()?.acts.iter().find_map(|acts| match &acts.what {
+            Acts::Messages(messages, said) if messages.contains(message) => Some(said),
+            _ => None,
+        })?;
+        let mut said = said.clone();
+        let is_entry = |item: &Item| matches!(item.parts(), [Item::Node(_), _, ..]);
+        if !said.content.items.iter().all(is_entry) {
+            return None;
+        }
+        said.content.items.retain(|item| item.parts().first() == Some(about));
+        let wording = Wording { is_long: true, has_figures: true };
+        Some(message_label::phrase(&said, message.row.tag, message.row.name.to, glance, wording))
     }
 }

@@ -317,6 +317,7 @@ impl ClusterView {
         };
         self.find_losses(glance, &obstacles);
         obstacles.extend(self.losses.all.iter().flat_map(|loss| &loss.label).map(|it| it.rect));
+        self.pills.set_pending(self.scene.as_ref().map_or(&[], |scene| &scene.pending));
         self.pills.frame(glance, if self.editing { &[] } else { &self.mail.spots }, labelled, room, obstacles);
         if moving {
             self.subject = SubjectLayer::of(self, glance);

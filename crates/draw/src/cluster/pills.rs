@@ -11,12 +11,14 @@ use super::messages::Spot;
 use crate::geometry::{Point, Rect, point};
 use crate::message_label::{self, Wording};
 use crate::phrase::Phrase;
+use crate::scene::mark_pending;
 use crate::{Glance, Thing};
 use netsplit_analysis::picture::{self, tone};
 use netsplit_protocols::picture::first_value;
 use netsplit_run::Selection;
 use netsplit_sim::MsgId;
 use netsplit_sim::card::Content;
+use netsplit_sim::card::Value;
 use netsplit_teaching::lesson::subject::Said;
 use netsplit_text::{CollectMap, SharedSort};
 use std::cmp::Reverse;
@@ -73,9 +75,19 @@ pub struct PillLayer {
     /// The messages that another's pill stands for as well, as in a broadcast.
     pub alike: Vec<Spot>,
     said: BTreeMap<MsgId, Said>,
+    /// The values that are dashed in those.
+    pending: Vec<Value>,
 }
 
 impl PillLayer {
+    /// Says which values the picture draws dashed.
+    pub fn set_pending(&mut self, pending: &[Value]) {
+        if self.pending != pending {
+            self.pending = pending.to_vec();
+            self.said.clear();
+        }
+    }
+
     /// What a message carries, if that was read.
     pub fn content(&self, id: MsgId) -> Option<&Content> {
         self.said.get(&id).map(|said| &said.content)
@@ -259,6 +271,7 @@ impl PillLayer {
                 let truth = if spot.lie { picture::truth(glance.session, spot.id) } else { None };
                 let mut content = contents.remove(&spot.id).unwrap_or_default();
                 glance.now.direction().trim(&mut content.items);
+                mark_pending(&mut content.items, &self.pending);
                 Said { content, is_lie: spot.lie, truth }
             });
         }

@@ -22,6 +22,7 @@ mod sides;
 
 pub(crate) use logs::LogsView;
 pub(crate) use past::Past;
+pub(crate) use pipeline::mark_pending;
 pub(crate) use setting::{SEAT, Setting};
 pub(crate) use shape::{Colour, Pen, Shape};
 
@@ -29,9 +30,10 @@ use super::Thing;
 use super::geometry::{Point, Rect, point};
 use super::message_lane::Lane;
 use super::metrics::Font;
-use super::phrase::HEIGHT;
+use super::phrase::{HEIGHT, Phrase};
 use super::surface::Align;
 use netsplit_protocols::picture::{Body, Picture};
+use netsplit_sim::card::Value;
 use netsplit_sim::{EventId, MsgId, MsgName, NodeId};
 use std::collections::BTreeMap;
 
@@ -59,6 +61,8 @@ pub(crate) struct Scene {
     pub has_pills: bool,
     /// Whether pills show only values, and heartbeats have none.
     pub has_short_pills: bool,
+    /// The values that it draws dashed. They are dashed in messages, too.
+    pub pending: Vec<Value>,
     /// The bends of the links that follow a drawn curve, by sender and receiver.
     pub bends: BTreeMap<(NodeId, NodeId), f64>,
     /// The links along which it draws an arrow.
@@ -69,7 +73,9 @@ pub(crate) struct Scene {
     pub messages: Option<Vec<OwnMessage>>,
     /// The ways of a subject's messages, if it has a time axis. The subject's layer draws them, and finds the ways of all others.
     pub ways: Vec<(MsgId, Lane)>,
-    /// The same for the places of a subject's events.
+    /// What the labels of those messages say, if headings and marks say the rest.
+    pub wordings: Vec<(MsgId, Phrase)>,
+    /// The places of a subject's events, if it has a time axis.
     pub events: Vec<(EventId, Rect)>,
     /// Where a click means a node, beside its seat.
     pub targets: Vec<(NodeId, Rect)>,

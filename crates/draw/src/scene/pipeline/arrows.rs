@@ -25,8 +25,18 @@ struct Path<'a> {
 }
 
 /// Call it last: the arrows go behind all other shapes, and their labels where room is left.
-pub(super) fn lay_out(arrows: &[PipelineArrow], setting: &Setting, scene: &mut Scene) {
-    let paths: Vec<Path> = arrows.iter().filter_map(|arrow| Path::of(arrow, setting, scene)).collect();
+pub(super) fn lay_out(arrows: &[PipelineArrow], has_queues: bool, setting: &Setting, scene: &mut Scene) {
+    let mut paths: Vec<Path> = arrows.iter().filter_map(|arrow| Path::of(arrow, setting, scene)).collect();
+    // Beside the messages that a note tells of, these arrows would look like further messages.
+    let told = Vec::from_iter(setting.subject.iter().flat_map(|it| it.messages()).map(|it| it.row.name));
+    if !told.is_empty() {
+        paths.retain(|Path { arrow, .. }| {
+            let ends = [(arrow.from, arrow.to), (arrow.to, arrow.from)];
+            let is_told = told.iter().any(|name| ends.contains(&(name.from, name.to)));
+            // Only its arrows show that a balancer stands before the queues.
+            !is_told && (has_queues || arrow.emphasis == Emphasis::Alarm)
+        });
+    }
     for &Path { arrow, start, control, end, pen, .. } in &paths {
         scene.links.push((arrow.from, arrow.to));
         scene.shapes.insert(0, Shape::Curve { start, control, end, pen, is_arrow: true });
@@ -94,7 +104,9 @@ impl<'a> Path<'a> {
         let pen = match arrow.emphasis {
             Emphasis::Alarm => Pen::dashed(Colour::Danger, 1.5),
             Emphasis::Warning => Pen::dashed(Colour::Warning, 1.5),
-            _ if is_severed || setting.is_down(arrow.to) => Pen::dashed(Colour::StrongLine, 1.25),
+            _ if is_severed || setting.is_down(arrow.from) || setting.is_down(arrow.to) => {
+                Pen::dashed(Colour::StrongLine, 1.25)
+            }
             // The way of the copies within a stage.
             _ if (from.middle.x - to.middle.x).abs() < 1.0 => Pen::solid(Colour::Text, 2.25),
             _ => Pen::solid(Colour::StrongLine, 1.25),

@@ -66,10 +66,14 @@ fn legend(chart: &Throughput, room: Rect, setting: &Setting, scene: &mut Scene) 
     let (asked, answered) = chart.counts.last().copied().unwrap_or_default();
     let rate = |count: u32| (f64::from(count) * 1e9 / chart.interval.0.max(1) as f64).round();
     let (asked, answered) = (rate(asked), rate(answered));
-    let texts = [
+    let mut texts = [
         (told!("requests {asked}/s", "请求 {asked}/秒"), Colour::Text),
         (told!("answered in time {answered}/s", "及时响应 {answered}/秒"), Colour::Ok),
     ];
+    // Nothing is measured yet, though the first requests may be in the queues.
+    if chart.counts.iter().all(|(asked, _)| *asked == 0) {
+        texts = [(told!("requests", "请求"), Colour::Text), (told!("answered in time", "及时响应"), Colour::Ok)];
+    }
     let first = (room.size.x * 0.42).min(170.0);
     for ((text, colour), (left, width)) in texts.into_iter().zip([(0.0, first), (first, room.size.x - first)]) {
         let key = Rect { middle: room.corner().plus(point(left + 6.0, STRIPS.0 - 11.0)), size: point(12.0, 11.0) };

@@ -1,6 +1,6 @@
 //! Logs side by side: entries with the same index stand in one column, and the watermark is a line through all of them.
 
-use super::{GAP, HEAD, LINE, Layout, between};
+use super::{BESIDE, GAP, HEAD, LINE, Layout, between};
 use crate::geometry::{Rect, point};
 use crate::metrics::Font;
 use crate::phrase::{HEIGHT, Phrase};
@@ -38,7 +38,8 @@ impl Layout<'_> {
     pub(super) fn entries(&mut self, rows: &[(NodeId, Rect)]) {
         let Some(&(_, top)) = rows.first() else { return };
         let seat = self.widest(&rows.iter().map(|(node, _)| *node).collect::<Vec<_>>()).min(top.size.x);
-        let (left, right) = (top.corner().x + seat + GAP, top.at(1.0, 0.0).x);
+        let beside = if self.is_wide { BESIDE } else { GAP };
+        let (left, right) = (top.corner().x + seat + beside, top.at(1.0, 0.0).x);
         let logs: Vec<&Entries> = rows.iter().filter_map(|(node, _)| self.station(*node)?.entries.as_ref()).collect();
         let large = self.large_columns(&logs, left + APART / 2.0, right).filter(|_| top.size.y >= LINE + LARGE + RIM);
         let columns = large.unwrap_or_else(|| self.columns(&logs, left + APART / 2.0, right));
@@ -159,12 +160,22 @@ impl Layout<'_> {
     }
 
     fn watermark(&mut self, columns: &Columns, tracks: &[Rect]) {
-        let Some((count, name)) = self.pipeline.watermark.as_ref() else { return };
+        // Before the first entry, it would run through the nodes' halos and say nothing.
+        let Some((count, name)) = self.pipeline.watermark.as_ref().filter(|(count, _)| *count > 0) else { return };
         let edge = count.checked_sub(columns.first).and_then(|nth| columns.edges.get(nth));
         let (Some(edge), Some(first), Some(last)) = (edge, tracks.first(), tracks.last()) else { return };
         let x = edge + 2.0 - APART / 2.0;
         let foot = last.at(0.0, 1.0).y + HEAD / 2.0 + 3.0;
-        self.scene.shapes.push(Shape::line(point(x, first.corner().y), point(x, foot + 6.0), Pen::COMMITTED));
+        // It stops short of a heading that is in its way.
+        let words = self.scene.obstacles();
+        for (nth, track) in tracks.iter().enumerate() {
+            let mut end = tracks.get(nth + 1).map_or(foot + 6.0, |next| next.corner().y);
+            let heading = Rect { middle: point(x, end - LINE / 2.0), size: point(APART, 2.0) };
+            if nth + 1 < tracks.len() && words.iter().any(|it| it.overlaps(heading)) {
+                end = (end - LINE).max(track.at(0.0, 1.0).y);
+            }
+            self.scene.shapes.push(Shape::line(point(x, track.corner().y), point(x, end), Pen::COMMITTED));
+        }
         // The name stands below the logs, clear of the headings, and on the side of what it names, if there is room.
         let name = Font::SmallStrong.shortened(self.setting.lang.either(name), first.size.x);
         let width = Font::SmallStrong.width(&name);

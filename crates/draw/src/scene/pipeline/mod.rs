@@ -14,12 +14,14 @@ use crate::phrase::{HEIGHT, Phrase};
 use crate::surface::Align;
 use netsplit_protocols::picture::{Pipeline, Station};
 use netsplit_sim::NodeId;
-use netsplit_sim::card::{Item, Row, words};
+use netsplit_sim::card::{Item, Row, Value, words};
 
 /// In a narrower picture, labels stand below their nodes. All lengths are in pixels.
 const WIDE: f64 = 560.0;
-/// The distance between a node and its labels.
+/// The distance between two labels.
 const GAP: f64 = 8.0;
+/// The distance between a node and its labels, which leaves room for a halo.
+const BESIDE: f64 = 13.0;
 /// The distance from one line of labels to the next.
 const LINE: f64 = HEIGHT + 2.0;
 /// The height of a node's row where there is room.
@@ -46,6 +48,7 @@ pub(super) fn lay_out(pipeline: &Pipeline, room: Rect, setting: &Setting, scene:
     // Requests that queue are many and alike, and their pills would hide the queues.
     scene.has_pills = !has_queues;
     scene.has_short_pills = true;
+    scene.pending = pending(pipeline, setting);
     for pair in stages.iter().flat_map(|stage| stage.windows(2)) {
         scene.bends.insert((pair[0], pair[1]), 0.0);
         scene.bends.insert((pair[1], pair[0]), 0.0);
@@ -81,7 +84,34 @@ pub(super) fn lay_out(pipeline: &Pipeline, room: Rect, setting: &Setting, scene:
         let frames = [layout.first_of_two(room), between(room, last, room.at(1.0, 0.0).x)];
         arrows::between_frames(frames.map(|it| it.grown(6.0)), setting.lang.either(label), scene);
     } else {
-        arrows::lay_out(&pipeline.arrows, setting, scene);
+        arrows::lay_out(&pipeline.arrows, has_queues, setting, scene);
+    }
+}
+
+/// The values that are dashed in a log or a request, and solid in no log.
+fn pending(pipeline: &Pipeline, setting: &Setting) -> Vec<Value> {
+    let value = |item: &Item| if let Item::Value(value) = item { Some(value.clone()) } else { None };
+    let logs = pipeline.stations.iter().filter_map(|station| station.entries.as_ref());
+    let (solid, mut dashed): (Vec<Value>, Vec<Value>) =
+        logs.flat_map(|log| log.items.iter().flatten().filter_map(value)).partition(|it| it.settled);
+    let requests = setting.past.requests.iter().flatten().flatten().flat_map(|row| &row.items);
+    dashed.extend(requests.flat_map(Item::parts).filter_map(value).filter(|it| !it.settled));
+    dashed.retain(|one| !solid.iter().any(|other| is_same(one, other)));
+    dashed
+}
+
+fn is_same(one: &Value, other: &Value) -> bool {
+    one.key == other.key && one.text == other.text
+}
+
+/// Makes the `pending` values among the items of a message dashed, as they are in the logs.
+pub(crate) fn mark_pending(items: &mut [Item], pending: &[Value]) {
+    for item in items {
+        if let Item::Value(value) = item
+            && pending.iter().any(|it| is_same(it, value))
+        {
+            value.settled = false;
+        }
     }
 }
 
@@ -174,15 +204,16 @@ impl<'a> Layout<'a> {
             self.scene.claim(*node, Rect { size: point(row.size.x, row.size.y.min(SEAT + 2.0 * LINE)), ..row });
             if is_beside {
                 self.seat(*node, row.at(1.0, 0.5).minus(point(seat / 2.0, 0.0)), row);
-                let lines = self.lines(*node, row.size.x - seat - GAP, row.size.y);
-                let top = row.at(1.0, 0.5).minus(point(seat + GAP, LINE * (lines.len() as f64 - 1.0) / 2.0));
+                let lines = self.lines(*node, row.size.x - seat - BESIDE, row.size.y);
+                let top = row.at(1.0, 0.5).minus(point(seat + BESIDE, LINE * (lines.len() as f64 - 1.0) / 2.0));
                 self.write(lines, top, Align::End);
             } else {
                 // The seat does not depend on how many labels there are, so nothing jumps.
                 let lift = if self.pipeline.has_curve { 0.0 } else { ((row.size.y - SEAT) / 2.0).clamp(0.0, LINE) };
                 let seat = self.seat(*node, row.middle.minus(point(0.0, lift)), row);
-                let lines = self.lines(*node, row.size.x, row.at(0.5, 1.0).y - seat.at(0.5, 1.0).y);
-                self.write(lines, seat.at(0.5, 1.0).plus(point(0.0, LINE / 2.0)), Align::Middle);
+                let top = seat.at(0.5, 1.0).plus(point(0.0, if self.pipeline.has_curve { GAP } else { 0.0 }));
+                let lines = self.lines(*node, row.size.x, row.at(0.5, 1.0).y - top.y);
+                self.write(lines, top.plus(point(0.0, LINE / 2.0)), Align::Middle);
             }
             if let Some(seat) = self.scene.rect(*node).filter(|_| self.station(*node).is_some_and(|it| it.leads)) {
                 self.scene
@@ -194,15 +225,19 @@ impl<'a> Layout<'a> {
 
     /// Left of the last stage if there is room, so that their messages cross no log.
     fn aside(&mut self, nodes: &[NodeId], strip: Rect, last: f64) {
-        let start = if nodes.len() == 1 { (last - 2.6 * SEAT).max(strip.corner().x) } else { strip.corner().x };
+        let start = if nodes.len() == 1 {
+            (last - if self.is_wide { 4.0 } else { 2.6 } * SEAT).max(strip.corner().x)
+        } else {
+            strip.corner().x
+        };
         let width = (strip.at(1.0, 0.0).x - start) / nodes.len() as f64;
         for (nth, node) in nodes.iter().enumerate() {
             let cell = between(strip, start + width * nth as f64, start + width * (nth + 1) as f64);
             self.scene.claim(*node, cell);
             let half = self.widest(&[*node]).min(width) / 2.0;
             let seat = self.seat(*node, cell.at(0.0, 0.5).plus(point(half, 0.0)), cell);
-            let lines = self.lines(*node, width - seat.size.x - GAP, cell.size.y);
-            let top = seat.at(1.0, 0.5).plus(point(GAP, -LINE * (lines.len() as f64 - 1.0) / 2.0));
+            let lines = self.lines(*node, width - seat.size.x - BESIDE, cell.size.y);
+            let top = seat.at(1.0, 0.5).plus(point(BESIDE, -LINE * (lines.len() as f64 - 1.0) / 2.0));
             self.write(lines, top, Align::Start);
         }
     }
@@ -234,7 +269,10 @@ impl<'a> Layout<'a> {
             [0, 1].map(|nth| requests.and_then(|both| both[nth].as_ref()).map(|row| self.request(row, width)));
         let previous = previous.filter(|it| Some(it) != current.as_ref() && it.1.is_none()).map(|it| it.0);
         let (current, verdict) = current.unzip();
-        let role = station.filter(|it| !it.role.en.is_empty()).map(|it| fitted(&[Item::Note(it.role.clone())]));
+        // A lesson may have named the node after its role.
+        let is_news = |it: &&Station| !self.setting.lang.either(&it.role).eq_ignore_ascii_case(self.setting.name(node));
+        let role = station.filter(is_news).filter(|it| !it.role.en.is_empty());
+        let role = role.map(|it| fitted(&[Item::Note(it.role.clone())]));
         let entries = station.and_then(|it| it.entries.as_ref());
         let entries = entries
             .map(|it| self.setting.phrase_from_end(&it.items.iter().flatten().cloned().collect::<Vec<_>>(), width));

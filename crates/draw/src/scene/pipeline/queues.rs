@@ -1,7 +1,7 @@
 //! Queues as stacks in front of their nodes. A request that nobody waits for is hollow.
 
-use super::{GAP, HEAD, LINE, Layout};
-use crate::geometry::{Rect, point};
+use super::{BESIDE, GAP, HEAD, LINE, Layout};
+use crate::geometry::{Point, Rect, point};
 use crate::metrics::Font;
 use crate::phrase::HEIGHT;
 use crate::scene::shape::{Colour, Pen, Shape};
@@ -13,7 +13,7 @@ use netsplit_sim::card::words;
 /// A queue with a higher limit is drawn with so many places, until it needs more.
 const PLACES: usize = 40;
 /// The room for a node's note beside it, in pixels.
-const NOTE: f64 = 96.0;
+const NOTE: f64 = 104.0;
 /// Narrower requests are drawn as one bar.
 const NARROWEST: f64 = 3.0;
 
@@ -23,7 +23,7 @@ impl Layout<'_> {
         let Some(&(_, top)) = rows.first() else { return };
         let seat = self.widest(&rows.iter().map(|(node, _)| *node).collect::<Vec<_>>()).min(top.size.x);
         let note = if self.is_wide { NOTE } else { 0.0 };
-        let width = (top.size.x - note - seat - GAP / 2.0).max(0.0);
+        let width = (top.size.x - note - seat - GAP).max(0.0);
         let queues: Vec<&Queue> = rows.iter().filter_map(|(node, _)| self.station(*node)?.queue.as_ref()).collect();
         let places = queues.iter().map(|it| it.limit.min(PLACES).max(it.wanted.len())).fold(1, usize::max);
         let has_heading_above = !self.is_wide && top.size.y >= HEIGHT + 14.0;
@@ -34,7 +34,7 @@ impl Layout<'_> {
             if has_heading_above {
                 self.heading(*node, track.corner().minus(point(0.0, HEIGHT / 2.0)), width);
             } else if self.is_wide && row.size.y >= LINE {
-                self.heading(*node, seat.at(1.0, 0.5).plus(point(GAP, 0.0)), note - GAP);
+                self.remarks(*node, seat.at(1.0, 0.5).plus(point(BESIDE, 0.0)), note - BESIDE, row.size.y);
             }
             if let Some(queue) = self.station(*node).and_then(|station| station.queue.as_ref()) {
                 self.queue(queue, track, places);
@@ -44,6 +44,16 @@ impl Layout<'_> {
         let has_abandoned = queues.iter().any(|queue| queue.abandoned() > 0);
         let above = if has_heading_above { top.middle.y - height / 2.0 - HEIGHT } else { top.middle.y - 24.0 };
         self.legend(room, above.min(room.corner().y.max(top.corner().y)) - HEAD / 2.0, has_abandoned);
+    }
+
+    /// A node's heading, or the items of its note one below the other if it has several.
+    fn remarks(&mut self, node: NodeId, at: Point, width: f64, height: f64) {
+        let note = self.station(node).map_or(&[][..], |station| &station.note);
+        if note.len() < 2 || LINE * note.len() as f64 > height {
+            return self.heading(node, at, width);
+        }
+        let lines = note.chunks(1).map(|item| self.setting.phrase(item, width)).collect();
+        self.write(lines, at.minus(point(0.0, LINE * (note.len() - 1) as f64 / 2.0)), Align::Start);
     }
 
     /// The oldest request is next to the node. Those beyond the limit are red, and have no ground.
