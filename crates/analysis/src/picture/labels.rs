@@ -1,11 +1,45 @@
 //! A script knows only the names of its variables, requests and fields. The catalogue has the Chinese for those of its own
-//! scripts.
+//! scripts, and any other script gets it for common words.
 
-use netsplit_protocols::Words;
 use netsplit_protocols::script::systems;
 use netsplit_run::Session;
 use netsplit_sim::Bilingual;
-use netsplit_sim::card::{Item, Row};
+use netsplit_sim::card::{Item, Row, Words, words};
+
+/// Names that mean the same in any script.
+const COMMON: &[Words] = &[
+    words("add", "加"),
+    words("amount", "金额"),
+    words("audit", "核对"),
+    words("balance", "余额"),
+    words("book", "预订"),
+    words("data", "数据"),
+    words("deposit", "存款"),
+    words("done", "已完成"),
+    words("get", "读取"),
+    words("id", "编号"),
+    words("items", "商品"),
+    words("last", "上一个"),
+    words("lock", "加锁"),
+    words("log", "日志"),
+    words("next", "下一个"),
+    words("offset", "偏移量"),
+    words("order", "下单"),
+    words("orders", "订单"),
+    words("produce", "生产"),
+    words("put", "写入"),
+    words("read", "读取"),
+    words("room", "房间"),
+    words("rows", "数据行"),
+    words("sent", "已发送"),
+    words("seq", "序列号"),
+    words("state", "状态"),
+    words("stock", "库存"),
+    words("timestamp", "时间戳"),
+    words("total", "总数"),
+    words("transfer", "转账"),
+    words("write", "写入"),
+];
 
 /// Gives the label of a row, and the names of the fields in it, their Chinese.
 pub(super) fn translate_row(row: &mut Row, session: &dyn Session) {
@@ -20,7 +54,10 @@ pub(super) fn translate(items: &mut [Item], session: &dyn Session) {
 }
 
 fn labels(session: &dyn Session) -> &'static [Words] {
-    systems::find(session.about().name).map_or(&[], |system| system.labels)
+    match session.about().name {
+        "script" => COMMON,
+        name => systems::find(name).map_or(&[], |system| system.labels),
+    }
 }
 
 /// A field is a group that begins with its name.

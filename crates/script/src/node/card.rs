@@ -18,6 +18,8 @@ const LONGEST: usize = 24;
 const MOST_PARTS: usize = 6;
 /// Flags with these names make a message a yes or a no.
 const ANSWERS: [&str; 6] = ["ok", "yes", "success", "granted", "accepted", "vote"];
+/// Texts in fields with these names are grey. In a colour, the lease `L1` would seem to be the value 1.
+const TOKENS: [&str; 2] = ["lease", "token"];
 /// Messages with these names are heartbeats.
 const HEARTBEATS: [&str; 2] = ["heartbeat", "alive"];
 
@@ -130,6 +132,7 @@ fn phrase(mut fields: Vec<(&str, &Value)>) -> Vec<Item> {
     for (name, value) in fields {
         match value {
             Value::Text(key) if name == "key" => data.push(Item::number(cut(key))),
+            Value::Text(token) if TOKENS.contains(&name) => data.push(card::Value::new(cut(token)).neutral().into()),
             Value::Number(_) | Value::Bool(_) | Value::Node(_) | Value::Request(..) if name != "value" => {
                 named.push(Item::group(std::iter::once(Item::Note(same(name))).chain(items(name, value))));
             }

@@ -24,12 +24,18 @@ pub(super) fn balancer(balancer: &Balancer, is_up: impl Fn(&Member) -> bool) -> 
         Breaker::Open => Some(Item::group([server, Item::no(words("open", "断开"))])),
         Breaker::HalfOpen(_) => Some(Item::group([server, Item::note(words("half open", "半开"))])),
     });
+    let mut breakers = Vec::from_iter(breakers);
+    if breakers.is_empty() && balancer.settings().config.breaker > 0 {
+        breakers.push(Item::note(words("all closed", "全部闭合")));
+    }
     let retries = balancer.open().values().filter(|attempt| attempt.retries > 0).count();
+    let budget =
+        balancer.allowed_retries().map(|most| Item::group([Item::note(words("budget", "预算")), Item::number(most)]));
     Card::new([
         Row::new(words("open", "进行中"), open),
         Row::new(words("down", "不可用"), pool().filter(|(_, member)| !is_up(member)).map(|(server, _)| server)),
         Row::new(words("breaker", "熔断器"), breakers),
-        Row::new(words("retries", "重试"), [Item::number(retries)]),
+        Row::new(words("retries", "重试"), std::iter::once(Item::number(retries)).chain(budget)),
     ])
 }
 

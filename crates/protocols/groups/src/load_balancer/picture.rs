@@ -31,7 +31,7 @@ pub(super) fn picture(world: &World<LoadBalancer>) -> Option<Picture> {
         let jobs = server(world, *node).map_or(&[][..], Server::queue);
         let station = pipeline.station_mut(*node);
         station.queue = Some(Queue::new(jobs.iter().map(|job| is_wanted(world, job)), settings.config.queue as usize));
-        station.note.extend(server_note(world, *node, settings));
+        station.note = server_note(world, *node, settings);
     }
     let caption = overload_caption(&pipeline)
         .or_else(|| servers.iter().find_map(|server| server_caption(world, *server, settings)))
@@ -55,7 +55,7 @@ fn add_balancer(pipeline: &mut Pipeline, node: NodeId, balancer: &Balancer) {
     for (server, member) in balancer.pool() {
         let (label, emphasis) = match member.breaker {
             Breaker::Open => (words("breaker open", "熔断"), Emphasis::Warning),
-            Breaker::HalfOpen(_) => (words("one trial", "试探一次"), Emphasis::Warning),
+            Breaker::HalfOpen(_) => (words("breaker half open", "熔断器半开"), Emphasis::Warning),
             Breaker::Closed(_) if !balancer.is_usable(member) => (words("no requests", "没有请求"), Emphasis::Warning),
             Breaker::Closed(_) => (words("", ""), Emphasis::Plain),
         };
@@ -82,9 +82,9 @@ fn retry_note(balancer: &Balancer) -> Vec<Item> {
     if !balancer.settings().broken(Bug::RetryCountsAsNew) {
         allowed = allowed.max(retries);
     }
-    let count = told!("{retries} of {allowed}", "{retries}/{allowed}");
+    let count = told!("{retries} of {allowed} used", "已用 {retries}/{allowed}");
     let count = if retries > allowed { Item::no(count) } else { Item::word(count) };
-    vec![Item::note(words("retry budget", "重试预算")), Item::group([Item::Bar { value: retries, of: allowed }, count])]
+    vec![Item::note(words("retry budget", "重试预算")), count]
 }
 
 /// A budget is used up only for moments, so the caption stands whenever it may be, and does not flicker.
@@ -108,15 +108,19 @@ fn budget_caption(world: &World<LoadBalancer>, settings: &Settings) -> Option<Bi
     })
 }
 
-fn server_note(world: &World<LoadBalancer>, node: NodeId, settings: &Settings) -> Option<Item> {
-    let (length, speed) = (server(world, node)?.queue().len(), settings.speed(node));
+fn server_note(world: &World<LoadBalancer>, node: NodeId, settings: &Settings) -> Vec<Item> {
+    let mut note = Vec::new();
+    let Some(server) = server(world, node) else { return note };
     if world.condition(node) == Condition::Paused {
-        Some(Item::no(words("paused", "已暂停")))
-    } else if length >= settings.config.queue as usize {
-        Some(Item::no(words("full", "已满")))
-    } else {
-        (speed != 100).then(|| Item::word(told!("speed {speed}%", "速度 {speed}%")))
+        note.push(Item::no(words("paused", "已暂停")));
+    } else if server.queue().len() >= settings.config.queue as usize {
+        note.push(Item::no(words("full", "已满")));
     }
+    let speed = settings.speed(node);
+    if speed != 100 {
+        note.push(Item::word(told!("speed {speed}%", "速度 {speed}%")));
+    }
+    note
 }
 
 fn queues(pipeline: &Pipeline) -> impl Iterator<Item = (NodeId, &Queue)> {
