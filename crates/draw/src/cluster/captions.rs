@@ -10,6 +10,9 @@ pub const STRIP: f64 = 26.0;
 const HEIGHT: f64 = 22.0;
 pub const PADDING: f64 = 6.0;
 
+/// The distance between the places that are tried along an edge.
+const STEP: f64 = 12.0;
+
 /// A phrase in its place.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Caption {
@@ -41,10 +44,15 @@ impl Placer {
         Some(Caption { rect, phrase })
     }
 
-    /// A place near the top left corner of the first of `rooms` that has one.
+    /// A place near the top left corner of the first of `rooms` that has one, or else further along a top edge.
     pub fn in_corner(&mut self, phrase: Phrase, rooms: &[Rect]) -> Option<Caption> {
         let half = Placer::size(&phrase).times(0.5);
         let reach = self.reach;
-        self.place(phrase, rooms.iter().map(|room| (room.corner().plus(half), reach, *room)))
+        let mut tries: Vec<_> = rooms.iter().map(|room| (room.corner().plus(half), reach, *room)).collect();
+        for room in rooms {
+            let places = (1..(room.size.x / STEP) as u32).map(|nth| half.plus(point(STEP * f64::from(nth), 0.0)));
+            tries.extend(places.map(|at| (room.corner().plus(at), 0.0, *room)));
+        }
+        self.place(phrase, tries)
     }
 }

@@ -6,10 +6,12 @@
 mod multi_paxos;
 mod raft;
 mod raft_effects;
+mod raft_message;
 mod raft_read;
 mod row;
 mod script;
 
+pub use raft_message::raft_message;
 pub use row::{LogCell, LogRow, Read};
 
 use super::clients::server_count;

@@ -39,7 +39,7 @@ pub(super) fn logs(session: &dyn Session, world: &World<Raft>, names: &[String],
         before.keep_settled(session, now.id, &mut card);
         let [data, log, status] = &card.rows[..] else { continue };
         let row = cluster.row(now, data, log);
-        rows.push(LogRow { overwritten: overwritten(session, now, &row, before), ..row });
+        rows.push(LogRow { overwritten: overwritten(session, now, &row, before).unwrap_or_default(), ..row });
         statuses.push(status.clone());
     }
     if has_start(session.scenario()) {
@@ -75,7 +75,7 @@ fn mark_bare(world: &World<Raft>, row: &mut LogRow) {
     }
 }
 
-fn overwritten(session: &dyn Session, now: &NodeNow, row: &LogRow, before: &mut BeforeCrashes) -> Option<LogCell> {
+fn overwritten(session: &dyn Session, now: &NodeNow, row: &LogRow, before: &mut BeforeCrashes) -> Option<Vec<LogCell>> {
     let (trace, deletes): (_, u16) = (session.trace(), Line::DeleteConflict.into());
     let earlier = |event: &EventId| trace.event(*event).map(|it| it.before).filter(|it| *it != EventId::NONE);
     let mut recent = std::iter::successors(now.latest.filter(|_| row.fault.is_none()), earlier).take(RECENT);
@@ -85,7 +85,7 @@ fn overwritten(session: &dyn Session, now: &NodeNow, row: &LogRow, before: &mut 
     let mut deleted = LogRow::from_card(session, now, log).entries.into_iter().skip_while(|old| !is_replaced(old));
     let first = deleted.next()?;
     if first.has_data() {
-        return Some(first);
+        return Some(std::iter::once(first).chain(deleted).collect());
     }
     // Without a command, only their terms tell the entries apart.
     let mut terms: Vec<String> = first.term.iter().cloned().chain(deleted.filter_map(|old| old.term)).collect();
@@ -95,7 +95,7 @@ fn overwritten(session: &dyn Session, now: &NodeNow, row: &LogRow, before: &mut 
         1 => told!([listed], "term {listed}", "任期 {listed}"),
         _ => told!([listed], "terms {listed}", "任期 {listed}"),
     };
-    Some(LogCell { command, is_bare: true, ..first })
+    Some(vec![LogCell { command, is_bare: true, ..first }])
 }
 
 /// `old` is what `leader` has overwritten at `follower`, with `entry`.
@@ -301,11 +301,15 @@ impl Cluster<'_> {
         let is_barred = is_older && !leader.settings().bugs.on(Bug::CommitOlderTerms as usize);
         if has_majority {
             // A full tally would say that the entry is committed, and a short one would contradict the rows.
-            let word = if is_barred { words("no commit", "不能提交") } else { words("waiting", "等待回复") };
+            let word = if is_barred {
+                words("may not commit", "不能提交")
+            } else {
+                words("awaits replies", "等待回复")
+            };
             row.remark = vec![Item::note(word)];
         }
         for follower in holders() {
-            if let Some(old) = follower.overwritten.as_ref().filter(|it| it.index == last) {
+            if let Some(old) = follower.overwritten.first().filter(|it| it.index == last) {
                 let has_failed = self.session.violations().iter().any(|it| it.event.0 < self.session.cursor().events);
                 return overwritten_text(old, entry, (name, &self.names[follower.node.index()]), has_failed);
             }

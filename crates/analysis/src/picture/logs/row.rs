@@ -33,8 +33,8 @@ pub struct LogRow {
     pub timer: Option<(Span, Span)>,
     /// Some of its entries, in order.
     pub entries: Vec<LogCell>,
-    /// The first of the entries that a leader has recently overwritten.
-    pub overwritten: Option<LogCell>,
+    /// The entries that a leader has recently overwritten, in order.
+    pub overwritten: Vec<LogCell>,
     /// The index of its last entry, or 0 for an empty log.
     pub last: Option<u64>,
     /// The index up to which it knows all entries to be committed.
@@ -126,7 +126,7 @@ impl LogRow {
             remark: Vec::new(),
             supporters: Vec::new(),
             timer: None,
-            overwritten: None,
+            overwritten: Vec::new(),
             last: state.last,
             committed: state.committed,
             compacted: 0,
@@ -188,9 +188,9 @@ impl LogRow {
         Some(told!([name], "voted for {name}", "投票给 {name}"))
     }
 
-    /// Its overwritten entry in words.
+    /// Its first overwritten entry in words.
     pub fn deletion(&self) -> Option<Bilingual> {
-        let command = &self.overwritten.as_ref()?.command;
+        let command = &self.overwritten.first()?.command;
         Some(told!([command], "deleted {command}", "已删除 {command}"))
     }
 

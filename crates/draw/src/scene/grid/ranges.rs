@@ -16,8 +16,10 @@ use std::slice::from_ref;
 const TONES: [usize; 6] = [2, 3, 5, 1, 6, 4];
 /// The largest figure, and the largest copy of a range. All lengths are in pixels.
 const LARGEST: Point = point(860.0, 420.0);
-const COPY: Point = point(124.0, 48.0);
+const COPY: Point = point(150.0, 48.0);
 const CROWN: f64 = 18.0;
+/// The room below the lowest copy, for an arrow that passes there, and between a box and its node.
+const BELOW: f64 = 8.0;
 /// Of more ranges, only the one that is asked for has arrows.
 const MOST_WITH_ARROWS: usize = 3;
 
@@ -54,6 +56,9 @@ pub(super) fn lay_out(
     let bar = Rect::between(room.corner(), room.at(1.0, 0.11));
     let seat = SEAT.min(0.2 * room.size.y);
     let boxes = Rect::between(room.at(0.0, 0.25), room.at(1.0, 0.94).minus(point(0.0, seat)));
+    // The latest request is some other one, unless a note tells of a client.
+    let shows_request =
+        setting.subject.is_none_or(|it| !it.is_complete || it.nodes().any(|node| setting.is_client(node)));
     let mut copies: Vec<Vec<(Rect, &Cell)>> = vec![Vec::new(); ranges.len()];
     for (nth, (node, cells)) in rows.iter().enumerate() {
         let mut rect = part(boxes, nth, rows.len());
@@ -61,9 +66,9 @@ pub(super) fn lay_out(
         rect.size.x = (0.86 * rect.size.x).min(COPY.x + 20.0);
         scene.shapes.push(Shape::filled(rect, 10.0, Colour::Well));
         let size = point(setting.seat_size(*node).x.min(rect.size.x), seat);
-        scene.seat(*node, Rect { middle: rect.at(0.5, 1.0).plus(point(0.0, seat / 2.0)), size });
+        scene.seat(*node, Rect { middle: rect.at(0.5, 1.0).plus(point(0.0, seat / 2.0 + BELOW)), size });
         scene.targets.push((*node, rect));
-        let (height, mut first) = (rect.size.y / ranges.len() as f64, 0);
+        let (height, mut first) = ((rect.size.y - BELOW) / ranges.len() as f64, 0);
         for cell in cells {
             let more = height * (cell.columns - 1) as f64;
             let middle = rect.at(0.5, 0.0).plus(point(0.0, height * (first as f64 + 0.5) + more / 2.0));
@@ -83,14 +88,21 @@ pub(super) fn lay_out(
         let ink = Colour::Tone(tone);
         scene.shapes.push(Shape::filled(piece.grown(-1.5), 4.0, ink));
         let name = setting.lang.pick(told!("region {}", "Region {}", nth + 1));
-        let with_key = first_value(range.asked).map(|key| format!("{name}: {key}"));
-        write(with_key.into_iter().chain([name, (nth + 1).to_string()]), piece, Font::Caption, Colour::OnTone, scene);
+        let asked = if shows_request { range.asked } else { &[] };
+        let with_key = first_value(asked).map(|key| format!("{name}: {key}"));
+        write(
+            with_key.into_iter().chain([name.clone(), (nth + 1).to_string()]),
+            piece,
+            Font::Caption,
+            Colour::OnTone,
+            scene,
+        );
         for (leader, _) in copies.iter().filter(|(_, cell)| cell.emphasis == Emphasis::Leading) {
-            if !range.asked.is_empty() {
+            if !asked.is_empty() {
                 let end = point(leader.middle.x, boxes.corner().y);
                 scene.shapes.push(Shape::arrow(piece.at(0.5, 1.0), end, Pen::solid(ink, 3.0)));
             }
-            if range.asked.is_empty() && ranges.len() > MOST_WITH_ARROWS {
+            if asked.is_empty() && ranges.len() > MOST_WITH_ARROWS {
                 continue;
             }
             for (copy, _) in copies.iter().filter(|(it, cell)| it != leader && !is_out_of_reach(cell)) {
@@ -98,7 +110,7 @@ pub(super) fn lay_out(
             }
         }
         for (rect, cell) in copies {
-            add_copy(cell, *rect, tone, setting, scene);
+            add_copy(cell, *rect, (&name, tone), setting, scene);
         }
     }
     let cuts = (1..ranges.len()).map(|nth| (ranges[nth].borders[0], nth as f64 / ranges.len() as f64, Align::Middle));
@@ -126,12 +138,12 @@ fn replication(leader: Rect, copy: Rect, apart: f64, ink: Colour) -> Shape {
         return Shape::arrow(leader.at(side, 0.5), copy.at(1.0 - side, 0.5), pen);
     }
     let (start, end) = (leader.at(side, 0.95), copy.at(1.0 - side, 0.95));
-    let control = start.toward(end, 0.5).plus(point(0.0, 0.5 * copy.size.y.min(COPY.y)));
+    let control = start.toward(end, 0.5).plus(point(0.0, 0.45 * copy.size.y.min(COPY.y)));
     Shape::Curve { start, control, end, pen, is_arrow: true }
 }
 
-/// Its role, and below that as much of its data as fits. The leader's is solid.
-fn add_copy(cell: &Cell, rect: Rect, tone: usize, setting: &Setting, scene: &mut Scene) {
+/// Its range and its role, and below that as much of its data as fits. The leader's is solid.
+fn add_copy(cell: &Cell, rect: Rect, (range, tone): (&str, usize), setting: &Setting, scene: &mut Scene) {
     let leads = cell.emphasis == Emphasis::Leading;
     let (fill, ink, pen) = if leads {
         (Colour::Tone(tone), Colour::OnTone, Pen::solid(Colour::Tone(tone), 1.0))
@@ -144,6 +156,8 @@ fn add_copy(cell: &Cell, rect: Rect, tone: usize, setting: &Setting, scene: &mut
     let words = |items: &[Item]| setting.lang.pick(text(items, setting.names));
     let (role, data) = (words(&cell.items[..1]), &cell.items[1..]);
     let mut line = rect;
+    let padding = if rect.size.x >= 100.0 { 10.0 } else { 0.0 };
+    line.size.x -= padding;
     if !data.is_empty() && rect.size.y >= 36.0 {
         line.middle.y += 9.0;
         let some = (1..data.len()).rev().map(|count| format!("{} …", words(&data[..count])));
@@ -151,6 +165,9 @@ fn add_copy(cell: &Cell, rect: Rect, tone: usize, setting: &Setting, scene: &mut
         line.middle.y -= 18.0;
     }
     let font = if leads { Font::Name } else { Font::Small };
+    // Among many ranges, a colour does not tell which one this is.
+    let whole = format!("{range}: {role}");
+    let role = if font.width(&whole) + CROWN + 12.0 <= rect.size.x { whole } else { role };
     if leads && font.width(&role) + CROWN + 4.0 <= rect.size.x && rect.size.y >= 14.0 {
         scene
             .shapes

@@ -41,7 +41,9 @@ impl Table<'_> {
             return;
         }
         let all = || self.rows.iter().flat_map(|row| row.entries.iter().rev().take(MEASURED));
-        let commands = all().map(|it| abbreviated(self.setting.lang.either(&it.command)));
+        // A note may quote a command.
+        let shortened = if self.has_subject() && self.is_wide { str::to_owned } else { abbreviated };
+        let commands = all().map(|it| shortened(self.setting.lang.either(&it.command)));
         let longest = commands.max_by_key(String::len).unwrap_or_default();
         let term = if self.has_two_lines() || all().all(|it| it.term.is_none()) { 0.0 } else { 22.0 };
         // In steps, so that columns seldom change their width.
@@ -60,8 +62,9 @@ impl Table<'_> {
             self.has_only_terms = free / (count as f64) < NARROWEST;
         }
         if let Some((wrong, _)) = self.view.logs.wrong {
-            last = last.clamp(wrong, wrong + (count - 1) / 2);
-        } else if let Some(index) = self.view.logs.divergence() {
+            let after = if self.has_subject() { count.saturating_sub(2) } else { (count - 1) / 2 };
+            last = last.clamp(wrong, wrong + after);
+        } else if let Some(index) = self.view.logs.divergence().or(self.told_deletion()) {
             last = last.min(index + count.saturating_sub(2));
         }
         // A short log of somebody's own commands has room to spell them out.
@@ -70,6 +73,12 @@ impl Table<'_> {
         }
         self.window = last.saturating_sub(count) + 1..last.max(count) + 1;
         self.cell.x = free / count as f64;
+    }
+
+    /// The first index at which an entry has just been overwritten, if a note stands here.
+    fn told_deletion(&self) -> Option<u64> {
+        let indexes = self.rows.iter().filter_map(|row| row.overwritten.first()).map(|entry| entry.index);
+        if self.has_subject() { indexes.min() } else { None }
     }
 
     fn entry_height(&self) -> f64 {
@@ -98,7 +107,8 @@ impl Table<'_> {
             let (at, colour) = (self.rect(index, y).middle, if is_wrong { Colour::Danger } else { Colour::Muted });
             self.write(&index.to_string(), (at, Align::Middle), self.cell.x, Font::SmallStrong, colour);
         }
-        if let Some(left) = self.data {
+        let has_data = self.rows.iter().filter_map(|row| row.data.as_ref()).any(|data| !data.items.is_empty());
+        if let Some(left) = self.data.filter(|_| has_data) {
             let at = point(left.midpoint(self.body.at(1.0, 0.0).x) + GAP, y);
             self.write(lang.of(words("data", "数据")), (at, Align::Middle), NARROWEST, Font::Small, Colour::Muted);
         }
@@ -128,7 +138,7 @@ impl Table<'_> {
                 else {
                     continue;
                 };
-                let [above, below] = [-0.5, 0.5].map(|side| self.y(nth) + side * self.cell.y);
+                let [above, below] = [self.top(nth), self.top(nth + 1)];
                 // The row above may have made the same detour.
                 if points.pop_if(|last| (last.y - above).abs() < 0.5).is_none() {
                     points.push(point(x, above));
@@ -166,7 +176,14 @@ impl Table<'_> {
             let rect = self.rect(first, y).union(self.rect(row.compacted.min(self.window.end - 1), y));
             self.add(Shape::filled(rect, 6.0, Colour::Tone(0)));
             let word = lang.of(words("snapshot", "快照"));
-            self.write(word, (rect.middle, Align::Middle), rect.size.x, Font::Small, Colour::OnTone);
+            let mut at = rect.middle;
+            if self.has_two_lines() {
+                let range = lang.pick(told!("1 to {}", "1 至 {}", row.compacted));
+                let below = at.plus(point(0.0, LINE / 2.0));
+                self.write(&range, (below, Align::Middle), rect.size.x, Font::Small, Colour::OnTone);
+                at.y -= LINE / 2.0;
+            }
+            self.write(word, (at, Align::Middle), rect.size.x, Font::Small, Colour::OnTone);
         }
         let is_behind = last < first
             && wrong != Some(first)
@@ -196,7 +213,11 @@ impl Table<'_> {
             end = end.max(at.x + Font::Small.width(&text));
         }
         if let Some(index) = wrong {
-            let (rect, pen) = (self.rect(index, y), Some(Pen::solid(Colour::Danger, 2.5)));
+            let (mut rect, pen) = (self.rect(index, y), Some(Pen::solid(Colour::Danger, 2.5)));
+            // It lacks the committed entries after that one, too.
+            if let Some(committed) = self.view.logs.committed.filter(|it| self.is_ring && index > last && *it > index) {
+                rect = rect.union(self.rect(committed.min(self.window.end - 1), y));
+            }
             self.add(Shape::Box { rect: rect.grown(2.5), corner: 8.0, fill: None, pen });
             if index > last {
                 let word = lang.of(words("missing", "缺失"));
@@ -225,12 +246,17 @@ impl Table<'_> {
 
     /// What the last entry has replaced, struck out beside it, if that fits.
     pub(super) fn overwritten(&self, row: &LogRow, y: f64) -> Option<(Phrase, Rect)> {
-        let old =
-            row.overwritten.as_ref().filter(|it| row.last == Some(it.index) && self.window.contains(&it.index))?;
+        let old = row.overwritten.first().filter(|it| row.last == Some(it.index) && self.window.contains(&it.index))?;
         let lang = self.setting.lang;
         let mut phrase = Phrase::of(lang.of(words("← replaced", "← 覆盖了")).to_owned(), Look::Note, false);
-        phrase.append(Phrase::of(lang.either(&old.command).to_owned(), Look::Struck(old.tone), false));
         let left = self.rect(old.index, y).at(1.0, 0.5).x + 1.5 * GAP;
+        for entry in &row.overwritten {
+            let struck = Phrase::of(lang.either(&entry.command).to_owned(), Look::Struck(entry.tone), false);
+            if entry.index > old.index && left + phrase.width + GAP + struck.width > self.end {
+                break;
+            }
+            phrase.append(struck);
+        }
         let rect = Rect::from_corner(point(left, y - HEIGHT / 2.0), point(phrase.width, HEIGHT));
         (self.is_ring && self.cell.y >= HEIGHT && left + phrase.width <= self.end).then_some((phrase, rect))
     }

@@ -30,6 +30,8 @@ const HEAD: f64 = 18.0;
 /// The least height of a row in a ring, and the greatest.
 const RING_ROW: (f64, f64) = (34.0, 110.0);
 const GAP: f64 = 6.0;
+/// The room above the rows of a partition's side, for its caption.
+const SIDE_CAPTION: f64 = 20.0;
 
 /// The logs, and what else their picture shows.
 pub(crate) struct LogsView<'a> {
@@ -131,7 +133,7 @@ impl<'a> Table<'a> {
         let has_entries = view.logs.has_slots || view.direction.shows_row(&told!("log", "日志"));
         let clients = if has_clients { CLIENT.x.max(0.12 * room.size.x) } else { 0.0 };
         let heading = match is_built_in {
-            true if is_wide || !has_entries => 146.0,
+            true if is_wide || !has_entries => 154.0,
             true => 96.0,
             false if rows.iter().any(|row| row.term.is_some()) => either(120.0, 96.0),
             false => 76.0,
@@ -183,9 +185,32 @@ impl<'a> Table<'a> {
         }
     }
 
-    /// The middle of a row.
+    /// The middle of a row. The rows of a side move closer together, so that its caption fits above them.
     fn y(&self, nth: usize) -> f64 {
-        self.body.corner().y + self.cell.y * (nth as f64 + 0.5)
+        let even = self.body.corner().y + self.cell.y * (nth as f64 + 0.5);
+        if !self.is_ring || self.setting.has_inboxes || self.setting.planned.is_empty() {
+            return even;
+        }
+        let side = self.setting.side(self.rows[nth].node);
+        let is_on_side = |row: &&&LogRow| self.setting.side(row.node) == side;
+        let count = self.rows.iter().filter(is_on_side).count() as f64;
+        let below = self.rows[nth + 1..].iter().filter(is_on_side).count() as f64;
+        let spare = (self.cell.y - self.band_height() - GAP).max(0.0);
+        even + SIDE_CAPTION.min(count * spare) * (below + 0.5) / count
+    }
+
+    /// The border between a row and the one before.
+    fn top(&self, nth: usize) -> f64 {
+        match nth {
+            0 => self.y(0) - self.cell.y / 2.0,
+            _ if nth == self.rows.len() => self.body.at(0.0, 1.0).y,
+            _ => self.y(nth - 1).midpoint(self.y(nth)),
+        }
+    }
+
+    /// Whether a note has said which acts matter. The picture then adds none of its own.
+    fn has_subject(&self) -> bool {
+        self.setting.subject.is_some_and(|subject| subject.is_complete)
     }
 
     /// The height of a row without the gap to the next.

@@ -17,6 +17,8 @@ use std::f64::consts::{FRAC_PI_2, TAU};
 /// The room for a crown, and for the timer round a disc, in pixels.
 const CROWN: f64 = 16.0;
 const TIMER: f64 = 4.5;
+/// The room that a halo needs beyond that.
+const HALO: f64 = 8.0;
 
 impl Table<'_> {
     pub(super) fn seat(&mut self, row: &LogRow, nth: usize) {
@@ -26,13 +28,14 @@ impl Table<'_> {
             let rect = Rect::between(point(left, y - half), point(self.role - 1.5 * GAP, y + half));
             return self.scene.seat_server(row.node, rect, row.prominence == Prominence::Leading, self.setting);
         }
-        let width = self.role - self.nodes - GAP;
+        let halo = if self.is_wide && !self.setting.has_inboxes { HALO } else { 0.0 };
+        let width = self.role - self.nodes - GAP - 1.5 * halo;
         let widest = if self.setting.has_inboxes { SEAT } else { width / 3.0 };
         let size = (self.band_height() - 3.0 * TIMER).min(widest).max(26.0);
         let outer = (size + 3.0 * TIMER).max(self.band_height().min(width / 2.0)).min(width * 0.55);
         let x = match self.setting.has_inboxes {
             true => self.nodes + rows::GUTTER + SEAT / 2.0,
-            false => self.nodes + outer / 2.0 + (width - outer) * rows::indent(nth, self.rows.len()),
+            false => self.nodes + (halo + outer) / 2.0 + (width - outer) * rows::indent(nth, self.rows.len()),
         };
         let fill = match row.prominence {
             Prominence::Leading => Some(Colour::Text),
@@ -72,7 +75,7 @@ impl Table<'_> {
 
     /// An arrow from each supporter, and one to the client whose read they have confirmed.
     pub(super) fn arrows(&mut self, row: &LogRow) {
-        if !self.is_ring || self.has_picks() || !self.shows_remark(row) {
+        if !self.is_ring || self.has_picks() || self.has_subject() || !self.shows_remark(row) {
             return;
         }
         let lang = self.setting.lang;
@@ -116,10 +119,10 @@ impl Table<'_> {
         Some([start, control, end])
     }
 
-    /// Whether most nodes are on other sides of a partition. In a column, the sides stand together and need no word.
+    /// Whether it reaches no other row. The caption of its side tells of a larger group, and a column needs no word.
     fn is_cut_off(&self, row: &LogRow) -> bool {
         let others = self.view.logs.rows.iter().filter(|it| self.setting.partition.separates(row.node, it.node));
-        self.is_ring && 2 * others.count() > self.view.logs.rows.len()
+        self.is_ring && others.count() == self.view.logs.rows.len().max(2) - 1
     }
 
     fn has_picks(&self) -> bool {
@@ -140,14 +143,15 @@ impl Table<'_> {
         let has_wrong_server = logs.wrong.is_none() && self.rows.iter().any(|it| self.setting.tag(it.node).is_some());
         // A vote of an earlier term would be taken for one in this election.
         let is_current = logs.rows.iter().all(|it| it.term <= row.term);
-        let shows_vote = is_current && (logs.has_election() || has_wrong_server);
+        let is_wanted = !self.has_subject() || self.view.direction.shows_row(&told!("votes", "得票"));
+        let shows_vote = is_current && is_wanted && (logs.has_election() || has_wrong_server);
         match (&groups[..], &row.role) {
             ([group], _) => group.label.clone(),
             ([_, _, ..], _) => vec![Item::word(words("in both", "两组共有"))],
             _ if self.has_picks() => Vec::new(),
             (_, Some(role)) if row.fault.is_some() => vec![Item::note(told!([role], "was {role}", "原为 {role}"))],
             _ if self.shows_remark(row) => row.remark.clone(),
-            _ if row.overwritten.is_some() && !self.window.is_empty() && self.overwritten(row, 0.0).is_none() => {
+            _ if !row.overwritten.is_empty() && !self.window.is_empty() && self.overwritten(row, 0.0).is_none() => {
                 let fits = |text: &Bilingual| {
                     Font::Small.width(self.setting.lang.either(text)) <= self.entries - GAP - self.role
                 };
