@@ -1,6 +1,6 @@
 //! What the pictures with a row for each server share: the places of servers and clients.
 
-use super::room::strips;
+use super::room::{CLIENT, columns, strips};
 use super::sides::beside_rows;
 use super::{Colour, Pen, SEAT, Scene, Seat, Setting, Shape};
 use crate::geometry::{Rect, point};
@@ -87,16 +87,30 @@ impl Scene {
         }
     }
 
+    /// Seats clients side by side at the bottom of `room`, each above its request and the answer if a `width` has room for
+    /// that. Returns the room that is left.
+    pub(super) fn seat_clients_below(&mut self, clients: &[NodeId], width: f64, room: Rect, setting: &Setting) -> Rect {
+        let has_room = CLIENT.x * clients.len() as f64 <= width && 3.5 * CLIENT.y <= room.size.y;
+        if !has_room || clients.is_empty() || !clients.iter().all(|node| setting.is_client(*node)) {
+            return self.seat_below(clients, room, setting);
+        }
+        let strip = Rect { size: point(width, CLIENT.y), ..room.below(room.size.y - CLIENT.y) };
+        for (client, place) in clients.iter().zip(columns(strip, clients.len())) {
+            self.seat_client(*client, place, setting);
+        }
+        Rect::from_corner(room.corner(), room.size.minus(point(0.0, CLIENT.y)))
+    }
+
     /// Seats a client above its request and the answer.
     pub(super) fn seat_client(&mut self, client: NodeId, place: Rect, setting: &Setting) {
         let line = HEIGHT + 2.0;
         let lines = (((place.size.y - SEAT + 4.0) / line) as usize).min(2);
         let size = setting.seat_size(client).min(place.size.minus(point(0.0, line * lines as f64 + 6.0)));
-        let rect = Rect { middle: place.middle.minus(point(0.0, line * lines as f64 / 2.0)), size };
+        // A halo or a red mark may go round it.
+        let gap = (place.size.y - size.y - line * lines as f64 - 3.0).clamp(0.0, 7.0);
+        let rect = Rect { middle: place.middle.minus(point(0.0, (line * lines as f64 + gap) / 2.0)), size };
         self.seat(client, rect);
         self.claim(client, place);
-        // A red mark may go round it.
-        let gap = ((place.size.y - size.y - line * lines as f64) / 2.0 - 3.0).clamp(0.0, 7.0);
         for (nth, phrase) in setting.request_lines(client, place.size.x).into_iter().take(lines).enumerate() {
             let at = rect.at(0.5, 1.0).plus(point(0.0, gap + line * (nth as f64 + 0.6)));
             self.shapes.push(Shape::phrase(phrase, at, Align::Middle));

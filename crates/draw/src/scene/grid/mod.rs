@@ -23,9 +23,11 @@ use netsplit_sim::card::{Item, text};
 use netsplit_sim::{Bilingual, NodeId, told};
 
 /// The width of all columns together, and the height of a row, where there is room. All lengths are in pixels.
-const LARGEST: Point = point(480.0, 130.0);
+const LARGEST: Point = point(560.0, 130.0);
 /// The least and the greatest width of the ring of nodes, which their messages cross.
-const RING: (f64, f64) = (76.0, 340.0);
+const RING: (f64, f64) = (76.0, 400.0);
+/// The room at each side of that ring for the halo of a node.
+const HALO: f64 = 14.0;
 /// A column is at least so wide before earlier ones are left out.
 const NARROWEST: f64 = 68.0;
 /// The height of the title and of the heads of the columns, and the greatest height of a row's background.
@@ -51,7 +53,12 @@ pub(super) fn lay_out(grid: &Grid, room: Rect, setting: &Setting, scene: &mut Sc
             let room = scene.seat_around(&clients, &servers, room, setting);
             return sets::lay_out_in_rows(&sets, &rows, room, setting, scene);
         }
-        let room = scene.seat_below_columns(&clients, (&servers, sets::width(rows.len(), room)), room, setting);
+        let width = sets::width(rows.len(), room);
+        let room = if setting.planned.is_empty() {
+            scene.seat_clients_below(&clients, width, room, setting)
+        } else {
+            scene.seat_below_columns(&clients, (&servers, width), room, setting)
+        };
         return sets::lay_out(&sets, &rows, room, setting, scene);
     }
     let is_beside = room.size.x >= WIDE
@@ -63,9 +70,12 @@ pub(super) fn lay_out(grid: &Grid, room: Rect, setting: &Setting, scene: &mut Sc
     let room = scene.seat_around(&others, &servers, room, setting);
     let beside = if is_beside { 0.2 * room.size.x } else { 0.0 };
 
+    // The last nodes lose their columns with their rows.
+    let is_hidden = |head: &&Vec<Item>| matches!(head[..], [Item::Node(node)] if !setting.shows(node));
+    let heads = &grid.columns[..grid.columns.len() - grid.columns.iter().rev().take_while(is_hidden).count()];
     // The widths do not depend on columns that come and go, so the nodes stay.
-    let shows_all = setting.is_of_problem || has_frames(&grid.columns) || node_columns(&grid.columns) > 0;
-    let needed = NARROWEST * if shows_all { grid.columns.len() as f64 } else { 4.0 };
+    let shows_all = setting.is_of_problem || has_frames(heads) || node_columns(heads) > 0;
+    let needed = NARROWEST * if shows_all { heads.len() as f64 } else { 4.0 };
     let free = room.size.x - beside;
     let ring = if setting.has_inboxes { RING.0 } else { (0.4 * free).min(free - needed).clamp(RING.0, RING.1) };
     let width = if setting.has_inboxes { free - ring } else { (free - ring).min(LARGEST.x.max(needed)) };
@@ -74,14 +84,15 @@ pub(super) fn lay_out(grid: &Grid, room: Rect, setting: &Setting, scene: &mut Sc
     let height = (room.size.y - top).min(LARGEST.y * rows.len() as f64);
     let body = Rect { middle: room.below(top).middle, size: point(beside + ring + width, height) };
     let fitting = if shows_all { usize::MAX } else { ((width / NARROWEST) as usize).max(1) };
-    let first = grid.columns.len().saturating_sub(fitting);
+    let first = heads.len().saturating_sub(fitting);
     let band = (0.92 * height / rows.len().max(1) as f64).min(BAND);
     let mut all_cells: Option<Rect> = None;
     for (nth, ((node, cells), strip)) in rows.iter().copied().zip(strips(body, rows.len())).enumerate() {
         let size = setting.seat_size(*node).min(point(ring, if is_low { band } else { 0.9 * band }));
         let outer = (size.x + band - size.y).min(ring);
         let indent = if setting.has_inboxes { 1.0 } else { indent(nth, rows.len()) };
-        let left = strip.at(0.0, 0.5).plus(point(beside + (ring - outer) * indent, 0.0));
+        let halo = if setting.has_inboxes { 0.0 } else { HALO.min((ring - outer) / 8.0) };
+        let left = strip.at(0.0, 0.5).plus(point(beside + halo + (ring - outer - 2.0 * halo) * indent, 0.0));
         let end = strip.at(1.0, 0.5).plus(point(0.0, band / 2.0));
         let leads = cells.iter().any(|cell| cell.emphasis == Emphasis::Leading);
         scene.seat_server(*node, Rect { middle: left.plus(point(outer / 2.0, 0.0)), size }, leads, setting);
@@ -90,14 +101,18 @@ pub(super) fn lay_out(grid: &Grid, room: Rect, setting: &Setting, scene: &mut Sc
             (!setting.is_down(*node)).then_some(Colour::Well),
         );
         let row = Rect::between(end.minus(point(width, band)), end);
-        add_row(*node, cells, (&grid.columns, first), row, setting, scene);
+        add_row(*node, cells, (heads, first), row, setting, scene);
         all_cells = Some(row.union(all_cells.unwrap_or(row)));
     }
     if let Some(cells) = all_cells {
-        add_heads(&grid.title, &grid.columns[first..], cells, room, setting, scene);
+        add_heads(&grid.title, &heads[first..], cells, room, setting, scene);
     }
     scene.seat_clients(&clients, &servers, Rect::from_corner(body.corner(), point(1.3 * CLIENT.x, height)), setting);
     scene.claim_rows(&servers, body);
+    // The edge of a side's ground must not run through the heads.
+    if let Some(first) = servers.first().filter(|_| !setting.has_inboxes) {
+        scene.claim(*first, Rect::from_corner(body.corner().minus(point(0.0, top + 6.0)), point(body.size.x, top)));
+    }
 }
 
 /// The cells of a node from the column `first` on, and the arrows between them.
@@ -111,7 +126,7 @@ fn add_row(
 ) {
     if setting.is_down(node) && cells.iter().all(|cell| cell.items.is_empty()) && row.size.y >= 14.0 {
         let down = say(setting.lang, Term::Down).to_owned();
-        scene.shapes.push(Shape::text(down, row.at(0.02, 0.5), Align::Start, Font::SmallStrong, Colour::Danger));
+        scene.shapes.push(Shape::text(down, row.middle, Align::Middle, Font::SmallStrong, Colour::Danger));
     }
     let share = |column: usize| (column - first) as f64 / (heads.len() - first) as f64;
     let (mut end, mut placed) = (0, Vec::new());
@@ -211,11 +226,16 @@ fn add_frames(heads: &[Vec<Item>], body: Rect, room: Rect, setting: &Setting, sc
         let Some(name) = frame_name(&columns[0]) else { continue };
         let rect =
             Rect::between(body.at(start, 0.0).minus(point(0.0, 1.3 * HEAD)), body.at(end, 1.0).plus(point(0.0, 5.0)));
-        scene.shapes.push(Shape::Box { rect, corner: 10.0, fill: None, pen: Some(Pen::solid(Colour::Accent, 1.5)) });
+        scene.shapes.push(Shape::Box {
+            rect,
+            corner: 10.0,
+            fill: None,
+            pen: Some(Pen::solid(Colour::StrongLine, 1.25)),
+        });
         let name = Font::Name.shortened(setting.lang.either(name), room.size.x);
         let half = Font::Name.width(&name) / 2.0;
         let at = point(rect.middle.x.min(room.at(1.0, 0.0).x - half).max(half), rect.corner().y - 11.0);
-        scene.shapes.push(Shape::text(name, at, Align::Middle, Font::Name, Colour::Accent));
+        scene.shapes.push(Shape::text(name, at, Align::Middle, Font::Name, Colour::Text));
     }
 }
 

@@ -1,5 +1,5 @@
-//! Lays out two sets of nodes in two colours. The nodes stand side by side, each below its first cell. One set is named above
-//! them and the other below.
+//! Lays out two sets of nodes in two colours. The nodes stand side by side, each below its first cell. The sets are named above
+//! them, because the messages of the clients need the room below.
 
 use crate::geometry::{Rect, point};
 use crate::metrics::Font;
@@ -16,9 +16,13 @@ use netsplit_sim::{NodeId, told};
 /// The tones of the two sets, blue and amber, and the green of their overlap.
 const TONES: [usize; 2] = [2, 1];
 const OVERLAP: usize = 3;
-/// How far a set reaches beyond the nodes, towards its name, and the height of that name. All lengths are in pixels.
+/// The room between the sets and their names, for the lines that join them, and the height of a name. All lengths are in pixels.
 const REACH: f64 = 16.0;
 const NAME: f64 = 52.0;
+/// The second set lies so much lower than the first, so that both outlines are seen where they have the same members.
+const SHIFT: f64 = 7.0;
+/// The room above the names for the captions of a partition's sides.
+const SIDES: f64 = 20.0;
 
 /// A column's head that ends in votes.
 pub(super) struct Set<'a> {
@@ -57,54 +61,61 @@ pub(super) fn lay_out(
     let count = rows.len() as f64;
     // A problem gives the values, and has no sets yet whose names would need room.
     let is_asked = setting.is_of_problem && sets.iter().all(|set| set.members.is_empty());
-    let for_names = if is_asked { 0.0 } else { 2.0 * (NAME + REACH) };
-    let size = point(width(rows.len(), room), (room.size.y - for_names).clamp(SEAT, 150.0));
+    let for_names = if is_asked { 0.0 } else { NAME + REACH };
+    let size = point(width(rows.len(), room), (room.size.y - for_names - 2.0 * SHIFT).clamp(SEAT, 142.0));
     // Most of the spare room goes to the messages of the clients below.
     let spare = (room.size.y - size.y - for_names).max(0.0);
-    let (band, margin) = (Rect { middle: room.middle.minus(point(0.0, spare / 3.0)), size }, size.x / count * 0.03);
+    let has_clients = !setting.shown(|node| rows.iter().all(|row| row.0 != node)).is_empty();
+    let for_sides = if setting.planned.is_empty() { 0.0 } else { SIDES.min(spare / 3.0) };
+    let above = if has_clients { for_sides } else { spare / 2.0 };
+    let band = Rect { middle: room.at(0.5, 0.0).plus(point(0.0, above + for_names + size.y / 2.0)), size };
     // A break needs room between two sets.
-    let margin = if setting.planned.is_empty() { margin } else { 2.0 * margin };
-    let place = |nth: usize| {
-        Rect::between(band.at(nth as f64 / count, 0.0), band.at((nth + 1) as f64 / count, 1.0)).grown(-margin)
+    let margin = size.x / count * if setting.planned.is_empty() { 0.03 } else { 0.06 };
+    let place = |nth: usize| Rect {
+        middle: band.at((nth as f64 + 0.5) / count, 0.5),
+        size: point(size.x / count - 2.0 * margin, size.y - SHIFT),
     };
-    let mut outlines = Vec::new();
-    for ((set, tone), side) in sets.iter().zip(TONES).zip([-1.0, 1.0]) {
-        let members: Vec<usize> = (0..rows.len()).filter(|nth| set.members.contains(&rows[*nth].0)).collect();
-        // One set is a little wider, so that both outlines are seen where they have the same members.
+    // Neighbours share a box.
+    let parts = [0, 1].map(|which| {
+        let members: Vec<usize> = (0..rows.len()).filter(|nth| sets[which].members.contains(&rows[*nth].0)).collect();
         let around = |run: &[usize]| {
             let rect = place(run[0]).union(place(run[run.len() - 1]));
-            let size = rect.size.plus(point((side + 1.0) * margin.clamp(3.0, 5.0) * 0.9, REACH));
-            Rect { middle: rect.middle.plus(point(0.0, side * REACH / 2.0)), size }
+            let size = rect.size.plus(point(1.8 * which as f64 * margin.clamp(3.0, 5.0), SHIFT));
+            Rect { middle: rect.middle.plus(point(0.0, (which as f64 - 0.5) * SHIFT)), size }
         };
-        let parts: Vec<Rect> = members.chunk_by(|a, b| a + 1 == *b).map(around).collect();
+        Vec::from_iter(members.chunk_by(|a, b| a + 1 == *b).map(around))
+    });
+    let mut outlines = Vec::new();
+    for ((set, tone), parts) in sets.iter().zip(TONES).zip(&parts) {
         let pen = Pen { colour: Colour::Tone(tone), width: 3.0, is_dashed: set.members.len() < set.needed };
         for rect in parts.iter().copied() {
             scene.shapes.push(Shape::filled(rect, 16.0, Colour::PaleTone(tone)));
             outlines.push(Shape::Box { rect, corner: 16.0, fill: None, pen: Some(pen) });
         }
-        // Between two parts, the name would stand at a node that is no member.
-        let x = parts.first().unwrap_or(&band).middle.x;
-        let y = band.middle.y + side * (size.y / 2.0 + REACH + NAME / 2.0 - 2.0);
-        // An empty set is worth naming only if it is about a value.
-        if !parts.is_empty() || first_value(set.name).is_some() {
-            set.add_name((x, y), pen.colour, room, setting, scene);
-        }
     }
+    // A name stays clear of a break, if the sides of its members have room for it.
+    let sides = [0, 1].map(|which| {
+        let is_with =
+            |nth: &usize| sets[which].members.iter().any(|it| setting.side(*it) == setting.side(rows[*nth].0));
+        (0..rows.len()).filter(is_with).map(place).reduce(Rect::union).unwrap_or(band)
+    });
+    outlines.extend(names(sets, &parts, sides, room, setting));
     for (nth, (node, cells)) in rows.iter().enumerate() {
         let rect = place(nth);
-        scene.claim(*node, Rect { size: point(size.x / count, size.y + 2.0 * (NAME + REACH)), ..rect });
+        let middle = rect.middle.minus(point(0.0, (for_names + for_sides) / 2.0));
+        scene.claim(*node, Rect { middle, size: point(size.x / count, size.y + for_names + for_sides) });
         if sets.iter().all(|set| set.members.contains(node)) {
             scene.shapes.push(Shape::filled(rect, 16.0, Colour::PaleTone(OVERLAP)));
             let word = setting.lang.of(words("in both", "交集"));
             let font = [Font::Caption, Font::Small].into_iter().find(|font| font.width(word) + 6.0 <= rect.size.x);
-            let label = |font| Shape::text(word.to_owned(), rect.at(0.5, 0.12), Align::Middle, font, Colour::Text);
+            let label = |font| Shape::text(word.to_owned(), rect.at(0.5, 0.11), Align::Middle, font, Colour::Text);
             scene.shapes.extend(font.map(label));
         }
         let size = point(setting.seat_size(*node).x.min(rect.size.x), SEAT.min(0.32 * rect.size.y));
-        scene.seat(*node, Rect { middle: rect.at(0.5, 0.79), size });
+        scene.seat(*node, Rect { middle: rect.at(0.5, 0.78), size });
         if let Some(first) = cells.first() {
             let size = point((rect.size.x - if is_asked { 0.0 } else { 8.0 }).clamp(0.0, 150.0), 0.36 * rect.size.y);
-            let slot = Rect { middle: rect.at(0.5, 0.41), size };
+            let slot = Rect { middle: rect.at(0.5, 0.38), size };
             cell::add(first, cell::fitted(first, slot, setting), false, setting, &mut scene.shapes);
         }
         // Messages between two nodes pass below those that stand between them.
@@ -113,6 +124,48 @@ pub(super) fn lay_out(
         }
     }
     scene.shapes.extend(outlines);
+}
+
+/// The names of the sets side by side above the nodes of their `sides`, and the lines that join each to its `parts`.
+fn names(sets: &[Set; 2], parts: &[Vec<Rect>; 2], sides: [Rect; 2], room: Rect, setting: &Setting) -> Vec<Shape> {
+    // An empty set is worth naming only if it is about a value.
+    let is_named = |which: &usize| !parts[*which].is_empty() || first_value(sets[*which].name).is_some();
+    let mut named: Vec<usize> = (0..2).filter(is_named).collect();
+    // Between two parts, a name would stand at a node that is no member.
+    let mut xs = [parts[0].first().unwrap_or(&sides[0]), parts[1].last().unwrap_or(&sides[1])].map(|it| it.middle.x);
+    let widest = room.size.x / named.len().max(1) as f64 - REACH;
+    let halves = [0, 1].map(|which| sets[which].name_width(widest, setting) / 2.0);
+    if xs[0] > xs[1] {
+        named.reverse();
+    }
+    let (left, right) = (room.corner().x, room.at(1.0, 0.0).x);
+    for which in 0..2 {
+        let slack = (sides[which].size.x / 2.0 - halves[which]).max(0.0);
+        xs[which] = xs[which].clamp(sides[which].middle.x - slack, sides[which].middle.x + slack);
+        xs[which] = xs[which].min(right - halves[which]).max(left + halves[which]);
+    }
+    if let [first, second] = named[..] {
+        let apart = halves[0] + halves[1] + 1.5 * REACH;
+        if xs[second] - xs[first] < apart {
+            let wanted = (xs[0] + xs[1] - apart) / 2.0;
+            xs[first] = wanted.min(right - halves[second] - apart).max(left + halves[first]);
+            xs[second] = xs[first] + apart;
+        }
+    }
+    let (mut shapes, bottom) = (Vec::new(), sides[0].corner().y - REACH - SHIFT);
+    for which in named {
+        let (x, pen) = (xs[which], Pen::solid(Colour::Tone(TONES[which]), 2.0));
+        let head = Rect { middle: point(x, bottom - NAME / 2.0 + 2.0), size: point(widest, NAME) };
+        shapes.extend(sets[which].name(head, pen.colour, setting));
+        for part in &parts[which] {
+            let inset = (part.size.x / 2.0).min(1.5 * REACH);
+            let end = point(x.max(part.corner().x + inset).min(part.at(1.0, 0.0).x - inset), part.corner().y);
+            let y = bottom + 5.0 + 5.0 * which as f64;
+            let points = vec![point(x, bottom), point(x, y), point(end.x, y), end];
+            shapes.push(Shape::Path { points, fill: None, pen: Some(pen) });
+        }
+    }
+    shapes
 }
 
 /// The same beside inboxes: each node has a row, and each set a column.
@@ -153,17 +206,29 @@ pub(super) fn lay_out_in_rows(
         }
         if !set.members.is_empty() || first_value(set.name).is_some() {
             let head = Rect { middle: point(x, room.corner().y + NAME / 2.0), size: point(width, NAME) };
-            set.add_name((x, head.middle.y), pen.colour, head, setting, scene);
+            scene.shapes.extend(set.name(head, pen.colour, setting));
         }
     }
 }
 
 impl Set<'_> {
-    /// Writes its name and its count near a point.
-    fn add_name(&self, (x, y): (f64, f64), colour: Colour, room: Rect, setting: &Setting, scene: &mut Scene) {
+    /// Its name and its count, in the middle of a box.
+    fn name(&self, room: Rect, colour: Colour, setting: &Setting) -> [Shape; 2] {
+        let [(name, font), (count, small)] = self.lines(room.size.x, setting);
+        [
+            Shape::text(name, room.middle.minus(point(0.0, 10.0)), Align::Middle, font, colour),
+            Shape::text(count, room.middle.plus(point(0.0, 11.0)), Align::Middle, small, colour),
+        ]
+    }
+
+    fn name_width(&self, widest: f64, setting: &Setting) -> f64 {
+        self.lines(widest, setting).iter().map(|(text, font)| font.width(text)).fold(0.0, f64::max)
+    }
+
+    fn lines(&self, widest: f64, setting: &Setting) -> [(String, Font); 2] {
         let (name, count, needed) =
             (setting.lang.pick(text(self.name, setting.names)), self.members.len(), self.needed);
-        let font = if Font::Caption.width(&name) <= room.size.x { Font::Caption } else { Font::SmallStrong };
+        let font = if Font::Caption.width(&name) <= widest { Font::Caption } else { Font::SmallStrong };
         let count = setting.lang.pick(match self.members.iter().filter(|node| !setting.shows(**node)).count() {
             0 => told!("has {count}, needs {needed}", "已有 {count} 个，需要 {needed} 个"),
             more => told!(
@@ -172,10 +237,6 @@ impl Set<'_> {
                 count - more
             ),
         });
-        let name = font.shortened(&name, room.size.x);
-        let half = font.width(&name).max(Font::Name.width(&count)) / 2.0;
-        let x = x.min(room.at(1.0, 0.0).x - half).max(room.corner().x + half);
-        scene.shapes.push(Shape::text(name, point(x, y - 10.0), Align::Middle, font, colour));
-        scene.shapes.push(Shape::text(count, point(x, y + 13.0), Align::Middle, Font::Name, colour));
+        [(font.shortened(&name, widest), font), (count, Font::Name)]
     }
 }

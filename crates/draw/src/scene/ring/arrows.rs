@@ -5,7 +5,7 @@ use crate::geometry::{Point, Rect, point};
 use crate::metrics::Font;
 use crate::scene::shape::{Colour, Pen, Shape};
 use crate::surface::Align;
-use netsplit_protocols::picture::RingArrow;
+use netsplit_protocols::picture::{ArcStyle, RingArrow};
 use netsplit_sim::card::words;
 use netsplit_sim::{NodeId, told};
 use std::f64::consts::TAU;
@@ -23,7 +23,10 @@ impl Layout<'_> {
         let is_member = |node: &NodeId| ring.members.iter().any(|member| member.node == *node);
         // Before its lookup, a problem asks the reader to work the fingers out.
         let is_asked = self.setting.is_of_problem && ring.keys.is_empty();
-        let focus = self.setting.selected.filter(is_member).or(ring.focus).filter(|_| !is_asked);
+        // Without a lookup, fingers would take the eye from what a note tells.
+        let is_aside = ring.keys.is_empty() && self.setting.subject.is_some_and(|it| !it.is_empty());
+        let usual = if is_aside { None } else { ring.focus };
+        let focus = self.setting.selected.filter(is_member).or(usual).filter(|_| !is_asked);
         if ring.section.is_some() && self.members.len() <= MOST_BENT {
             let nodes: Vec<NodeId> = self.members.iter().map(|member| member.node).collect();
             for (from, to) in nodes.iter().flat_map(|from| nodes.iter().map(move |to| (*from, *to))) {
@@ -31,18 +34,25 @@ impl Layout<'_> {
                 self.scene.bends.insert((from, to), bend);
             }
         }
+        let has_token = ring.section.is_some() || ring.arcs.iter().any(|arc| matches!(arc.style, ArcStyle::Trail(..)));
         let mut legend: Vec<(String, Pen)> = Vec::new();
+        let mut fingers = Vec::new();
         for (from, to, arrow) in &ring.arrows {
             let (from, to) = (*from, *to);
             if from == to || self.scene.rect(from).zip(self.scene.rect(to)).is_none() {
                 continue;
             }
             let entry = match arrow {
+                // A note's message to the successor shows who that is.
+                RingArrow::Next if has_token && self.has_told_message(from, to) => continue,
                 RingArrow::Next => (lang.of(words("successor", "后继")).to_owned(), self.add_next(from, to)),
-                RingArrow::Finger if focus == Some(from) => {
+                // A hop stands for the finger that it has taken.
+                RingArrow::Finger if focus == Some(from) && !ring.arrows.contains(&(from, to, RingArrow::Hop)) => {
                     let (name, pen) = (self.setting.name(from), Pen::dashed(Colour::Muted, 1.25));
                     let text = lang.pick(told!("fingers of {name}", "{name} 的指针"));
-                    self.add_curve(from, to, pen);
+                    if let Some([start, control, end]) = self.add_curve(from, to, pen) {
+                        fingers.extend(start.boxes_along(control, end));
+                    }
                     (text, pen)
                 }
                 RingArrow::Pending(what) => {
@@ -58,14 +68,24 @@ impl Layout<'_> {
                 legend.push(entry);
             }
         }
-        self.add_hops();
+        self.add_hops(&fingers);
         self.add_legend(legend);
     }
 
-    /// A line that ends at a bar before its receiver. False if it has no room for its text.
+    fn has_told_message(&self, from: NodeId, to: NodeId) -> bool {
+        let mut messages = self.setting.subject.into_iter().flat_map(|subject| subject.messages());
+        messages.any(|it| (it.row.name.from, it.row.name.to) == (from, to))
+    }
+
+    /// A line that ends at a bar before its middle, so that two opposite ones face each other. It bows outward, and leaves the
+    /// straight way to messages. False if it has no room for its text.
     fn add_stopped(&mut self, from: NodeId, to: NodeId, text: &str, pen: Pen) -> bool {
-        const SHARE: f64 = 0.8;
-        let Some([start, control, end]) = self.curve(from, to) else { return false };
+        const SHARE: f64 = 0.44;
+        let Some((a, b)) = self.scene.rect(from).zip(self.scene.rect(to)) else { return false };
+        let inward = self.room.middle.minus(a.middle).dot(b.middle.minus(a.middle).unit().right());
+        let control = a.middle.control_toward(b.middle, -(0.75 * self.radius).copysign(inward));
+        let edge = |disc: Rect| disc.middle.plus(control.minus(disc.middle).unit().times(disc.size.x / 2.0 + 1.0));
+        let (start, end) = (edge(a), edge(b));
         let (control, end) = (start.toward(control, SHARE), start.along_curve(control, end, SHARE));
         let across = end.minus(control).unit().right().times(0.3 * self.disc);
         self.scene.shapes.push(Shape::Curve { start, control, end, pen, is_arrow: false });
@@ -111,7 +131,8 @@ impl Layout<'_> {
         usual
     }
 
-    fn add_hops(&mut self) {
+    /// The label of a hop keeps clear of the boxes along the `fingers`, if it can.
+    fn add_hops(&mut self, fingers: &[Rect]) {
         let mut badges = Vec::new();
         for (from, to, number) in self.ring.hops() {
             let pen = if self.setting.is_down(to) {
@@ -124,7 +145,7 @@ impl Layout<'_> {
             self.scene.bends.insert((from, to), bend);
             let along = |share: f64| start.along_curve(control, end, share);
             let beside = |by: f64| along(0.5).plus(end.minus(start).unit().right().times(by));
-            let places = [beside(16.0), beside(28.0), beside(44.0), beside(-16.0), beside(-28.0)];
+            let places = [beside(16.0), beside(28.0), beside(44.0), beside(-16.0), beside(-28.0), beside(-36.0)];
             let is_free =
                 |rect: &Rect| self.is_free(*rect) && !start.boxes_along(control, end).any(|it| it.overlaps(*rect));
             let is_shortcut = self.ring.arrows.iter().any(|it| it.0 == from && it.1 != to && it.2 == RingArrow::Next);
@@ -136,7 +157,8 @@ impl Layout<'_> {
             let fitting = texts.filter(|text| Font::SmallStrong.width(text) + 40.0 < start.distance(end));
             let placed = fitting.chain([number.to_string()]).find_map(|text| {
                 let size = point(BADGE.max(Font::SmallStrong.width(&text) + 10.0), BADGE);
-                Some((places.map(|middle| Rect { middle, size }).into_iter().find(is_free)?, text))
+                let free = places.map(|middle| Rect { middle, size }).into_iter().filter(is_free);
+                Some((free.min_by_key(|rect| fingers.iter().any(|it| it.overlaps(*rect)))?, text))
             });
             let Some((rect, text)) = placed else {
                 continue;

@@ -8,6 +8,7 @@ use crate::scene::shape::{Colour, Pen, Shape};
 use crate::surface::Align;
 use netsplit_protocols::picture::{ArcStyle, RingKey, RingMember, Tint, first_value};
 use netsplit_sim::card::{Item, text};
+use netsplit_teaching::lesson::subject::Acts;
 use netsplit_text::SharedSort;
 use std::f64::consts::TAU;
 
@@ -24,7 +25,9 @@ const MOST_MEMBERS: usize = 32;
 impl Layout<'_> {
     pub(super) fn add_labels(&mut self) {
         let ring = self.ring;
-        self.add_tokens();
+        if self.has_trails() {
+            self.add_tokens();
+        }
         for key in &ring.keys {
             self.add_key_dot(key);
         }
@@ -36,21 +39,44 @@ impl Layout<'_> {
         };
         let members = self.members.iter().copied().enumerate();
         let (first, others): (Vec<_>, Vec<_>) = members.partition(|(_, member)| stands_out(member));
-        first.into_iter().for_each(|(_, member)| self.add_member_label(member));
-
         let mut keys: Vec<&RingKey> = ring.keys.iter().collect();
-        keys.shared_sort_by_key(|key| (key.tint == Tint::Plain, key.position));
+        keys.shared_sort_by_key(|key| (!self.is_told(key), key.tint == Tint::Plain, key.position));
+        keys.truncate(MOST_KEYS);
+        // The key that is looked for must not be pushed away from its dot.
+        let sought: Vec<&RingKey> = keys.extract_if(.., |key| key.tint == Tint::Marked).collect();
+        self.add_key_labels(&sought);
+        first.into_iter().for_each(|(_, member)| self.add_member_label(member));
+        self.add_key_labels(&keys);
+        others.into_iter().filter(|(nth, _)| nth % every == 0).for_each(|(_, member)| self.add_member_label(member));
+    }
+
+    fn add_key_labels(&mut self, keys: &[&RingKey]) {
         // Where the details of some keys would push others out, only a key with lines keeps them.
-        let has_details = keys.len() as f64 * 70.0 <= TAU * self.radius;
-        for (nth, key) in keys.into_iter().enumerate() {
-            if nth < MOST_KEYS
-                && !key.name.en.is_empty()
-                && !self.add_key_label(key, has_details || !key.owners.is_empty())
-            {
+        let has_room = self.ring.keys.len() as f64 * 70.0 <= TAU * self.radius;
+        let has_told_keys = keys.iter().any(|key| self.is_told(key));
+        for key in keys.iter().filter(|key| !key.name.en.is_empty()) {
+            let with_detail = if has_told_keys { self.is_told(key) } else { has_room || !key.owners.is_empty() };
+            if !self.add_key_label(key, with_detail) {
                 self.add_key_label(key, false);
             }
         }
-        others.into_iter().filter(|(nth, _)| nth % every == 0).for_each(|(_, member)| self.add_member_label(member));
+    }
+
+    /// Whether a message of the subject carries a key. The other keys then stand back.
+    fn is_told(&self, key: &RingKey) -> bool {
+        let is_key = |item: &Item| match item {
+            Item::Value(value) => value.key.as_ref() == Some(&key.name.en) || value.text == key.name.en,
+            Item::Text(text) => *text == key.name,
+            _ => false,
+        };
+        let mut acts = self.setting.subject.into_iter().flat_map(|it| &it.acts);
+        acts.any(|it| matches!(&it.what, Acts::Messages(_, said) if said.content.items.iter().any(is_key)))
+    }
+
+    /// Whether arrows lead from a key to its owners. Across the circle, they would be taken for the messages of a note.
+    fn has_ways_to_owners(&self, key: &RingKey) -> bool {
+        let is_plain = self.ring.arcs.iter().all(|arc| arc.tint == Tint::Plain);
+        !key.owners.is_empty() && (is_plain || !self.setting.subject.is_some_and(|it| it.is_complete))
     }
 
     /// A token stands at the end of its trail, or as near behind it as there is room.
@@ -116,11 +142,12 @@ impl Layout<'_> {
                 size,
             }
         };
-        // A crash has its sign at the edge of the disc.
+        // A halo and the sign of a crash need room at the edge of the disc.
         let nearest = if self.setting.is_down(member.node) { 10.0 } else { 3.0 };
-        let mut places = [nearest, 6.0, 10.0]
-            .map(outward)
-            .into_iter()
+        // Outward of a node inside the circle, a label would lie on the arcs.
+        let below = Rect { middle: disc.at(0.5, 1.0).plus(point(0.0, 9.0 + HEIGHT / 2.0)), size };
+        let mut places = (member.position.is_none().then_some(below).into_iter())
+            .chain([10.0 + size.x / 14.0, 11.0, 7.0, nearest].map(outward))
             .chain([way.y.signum(), -way.y.signum()].map(stacked).into_iter().filter(|_| is_named))
             .chain((is_named || is_needed).then(|| inward(10.0)))
             .chain([outward(24.0), inward(32.0)].into_iter().filter(|_| is_needed));
@@ -143,7 +170,9 @@ impl Layout<'_> {
             let (disc, ink) = (seat.rect, seat.disc.as_ref().and_then(|(_, fill)| *fill).unwrap_or(Colour::Muted));
             let clear = disc.size.x / 2.0 + 2.0;
             if is_plain && let Some(end) = self.angle_of(*owner) {
-                let pen = Pen::solid(ink, 7.0);
+                // Beside the messages of a note, the way is no message.
+                let has_messages = self.setting.subject.is_some_and(|it| it.messages().next().is_some());
+                let pen = if has_messages { Pen::solid(Colour::StrongLine, 4.0) } else { Pen::solid(ink, 7.0) };
                 let tip = start + (end - start).rem_euclid(TAU) - clear / self.radius;
                 let neck = tip - 17.0 / self.radius;
                 self.arc(self.radius, start.min(neck), neck, pen);
@@ -161,8 +190,11 @@ impl Layout<'_> {
 
     fn add_key_dot(&mut self, key: &RingKey) {
         let at = self.at(self.angle(key.position), self.radius);
-        self.add_ways_to_owners(key);
-        let size = if key.owners.is_empty() { 10.0 } else { 18.0 };
+        let has_ways = self.has_ways_to_owners(key);
+        if has_ways {
+            self.add_ways_to_owners(key);
+        }
+        let size = if has_ways || self.is_told(key) { 18.0 } else { 10.0 };
         let (rect, pen) = (Rect { middle: at, size: point(size, size) }, Some(Pen::solid(Colour::Surface, 1.5)));
         self.scene.shapes.push(Shape::Box { rect, corner: 10.0, fill: Some(Colour::Text), pen });
     }
@@ -175,8 +207,9 @@ impl Layout<'_> {
         let size = detail.as_ref().map_or(head, |detail| point(head.x.max(detail.width), 2.0 * HEIGHT + 1.0));
         let angle = self.angle(key.position);
         let steps = (0..=2 * STEPS).map(|nth| f64::from((nth + 1) / 2 * if nth % 2 == 0 { 1 } else { -1 }));
-        let mut places = steps
-            .flat_map(|step| [9.0, self.disc / 2.0 + 4.0, 48.0].map(|gap| (angle + step * STEP / self.radius, gap)));
+        let mut places = steps.flat_map(|step| {
+            [13.0, 9.0, self.disc / 2.0 + 4.0, 48.0].map(|gap| (angle + step * STEP / self.radius, gap))
+        });
         let place = |(angle, gap): (f64, f64)| Self::beyond(self.at(angle, self.radius + gap), angle, size);
         let Some(rect) = places.find_map(|it| Some(place(it)).filter(|rect| self.is_free(*rect))) else { return false };
         self.taken.push(rect.grown(3.0));

@@ -3,14 +3,14 @@
 mod arrows;
 mod labels;
 
-use super::room::{columns, strips};
+use super::room::{CLIENT, columns, strips};
 use super::{Colour, Pen, Scene, Seat, Setting, Shape};
 use crate::geometry::{Point, Rect, point};
 use crate::metrics::Font;
 use crate::phrase::HEIGHT;
 use crate::surface::Align;
 use netsplit_analysis::picture::tone;
-use netsplit_protocols::picture::{ArcStyle, Ring, RingMember, RingSection, Tint};
+use netsplit_protocols::picture::{ArcStyle, Ring, RingArrow, RingMember, RingSection, Tint};
 use netsplit_sim::{NodeId, told};
 use std::f64::consts::{FRAC_PI_2, TAU};
 
@@ -20,6 +20,8 @@ const DISC: (f64, f64) = (5.0, 40.0);
 const INNER: f64 = 0.6;
 /// More rings than this would be too small.
 const MOST_SIDES: usize = 4;
+/// The width of a column of clients beside the ring, in pixels.
+const CLIENTS: f64 = 135.0;
 
 /// A node cannot leave its position to join its side, so each side of a partition gets a ring with only its own nodes.
 pub(super) fn lay_out(ring: &Ring, room: Rect, setting: &Setting, scene: &mut Scene) {
@@ -43,7 +45,7 @@ pub(super) fn lay_out(ring: &Ring, room: Rect, setting: &Setting, scene: &mut Sc
 
 fn lay_out_one(ring: &Ring, room: Rect, setting: &Setting, scene: &mut Scene) {
     let members: Vec<&RingMember> = ring.members.iter().filter(|member| setting.shows(member.node)).collect();
-    let room = scene.seat_below(&setting.shown(|node| members.iter().all(|it| it.node != node)), room, setting);
+    let room = seat_others(&setting.shown(|node| members.iter().all(|it| it.node != node)), room, setting, scene);
     scene.has_pills = ring.labels_messages;
 
     // The size depends only on the room and on the nodes, so that nothing moves during a run.
@@ -54,7 +56,7 @@ fn lay_out_one(ring: &Ring, room: Rect, setting: &Setting, scene: &mut Scene) {
     let outside = match (has_shares, is_roomy) {
         (true, true) => point(84.0, 52.0),
         (true, false) => point(84.0, 30.0),
-        (_, true) => point(58.0, 46.0),
+        (_, true) => point(62.0, 52.0),
         (_, false) => point(58.0, 40.0),
     };
     let radius = (room.size.x / 2.0 - outside.x).min(room.size.y / 2.0 - outside.y).clamp(12.0, 300.0);
@@ -68,6 +70,23 @@ fn lay_out_one(ring: &Ring, room: Rect, setting: &Setting, scene: &mut Scene) {
     }
     layout.add_arrows();
     layout.add_labels();
+}
+
+/// Clients stand beside the ring if that takes no room from it, and else below it. Returns the room that is left.
+fn seat_others(others: &[NodeId], room: Rect, setting: &Setting, scene: &mut Scene) -> Rect {
+    if setting.has_inboxes || !others.iter().all(|node| setting.is_client(*node)) {
+        return scene.seat_below(others, room, setting);
+    }
+    let is_wide = room.size.x >= room.size.y + 2.0 * CLIENTS + 60.0;
+    if !is_wide || CLIENT.y * others.len() as f64 > room.size.y {
+        return scene.seat_clients_below(others, room.size.x, room, setting);
+    }
+    let column = Rect::from_corner(room.corner(), point(CLIENTS, room.size.y));
+    for (client, place) in others.iter().zip(strips(column, others.len())) {
+        scene.seat_client(*client, place, setting);
+    }
+    // The ring stays in the middle, whether there are clients or not.
+    if others.is_empty() { room } else { Rect { size: room.size.minus(point(2.0 * CLIENTS, 0.0)), ..room } }
 }
 
 /// A ring while it is laid out. Its middle is that of the room.
@@ -144,7 +163,10 @@ impl Layout<'_> {
     }
 
     fn add_arcs(&mut self) {
-        self.arc(self.radius, 0.0, TAU, Pen::solid(Colour::Line, 2.0));
+        // Round a section, nodes without successors form no ring.
+        if self.ring.section.is_none() || self.has_successors() {
+            self.arc(self.radius, 0.0, TAU, Pen::solid(Colour::Line, 2.0));
+        }
         let (ring, thick) = (self.ring, (0.1 * self.radius).clamp(10.0, 16.0));
         for arc in &ring.arcs {
             let (from, ink) = (self.angle(arc.from), colour(&arc.tint).unwrap_or(Colour::StrongLine));
@@ -152,6 +174,7 @@ impl Layout<'_> {
             match &arc.style {
                 ArcStyle::Share if arc.tint == Tint::Plain => self.arc(self.radius, from, to, Pen::solid(ink, 2.0)),
                 ArcStyle::Share => self.arc(self.radius, from, to, Pen::solid(ink, 0.35 * thick)),
+                ArcStyle::Trail(..) if !self.has_trails() => {}
                 ArcStyle::Trail(lane, _) => self.arc(self.lane(*lane), from, to, Pen::solid(ink, 3.0)),
                 // Arrows along the circle stay visible on it.
                 _ if arc.tint == Tint::Marked => {
@@ -162,6 +185,15 @@ impl Layout<'_> {
         }
     }
 
+    fn has_successors(&self) -> bool {
+        self.ring.arrows.iter().any(|(.., arrow)| *arrow == RingArrow::Next)
+    }
+
+    /// The messages of a note show the way of a token, and more exactly.
+    fn has_trails(&self) -> bool {
+        self.setting.subject.is_none_or(|subject| !subject.is_complete)
+    }
+
     /// The radius of a trail.
     fn lane(&self, lane: usize) -> f64 {
         let outermost = (self.radius - self.disc / 2.0 - 16.0).max(4.0);
@@ -169,9 +201,14 @@ impl Layout<'_> {
         outermost - lane as f64 * (0.75 * outermost / lanes).min(20.0)
     }
 
-    /// A box in the middle with whoever is inside, its title above it and the queue below.
+    /// A box in the middle, or beside the ring, with whoever is inside, its title above it and the queue below.
     fn add_section(&mut self, section: &RingSection) {
-        let (middle, size) = (self.room.middle, 28.0);
+        let (mut middle, size) = (self.room.middle, 28.0);
+        // Where all nodes talk to each other, their messages need the middle.
+        let beside = self.room.size.x / 2.0 - self.radius - self.disc;
+        if !self.has_successors() && beside >= 1.2 * self.radius.min(140.0) {
+            middle = middle.minus(point(self.radius + self.disc + beside.min(240.0) / 2.0, 0.5 * self.radius));
+        }
         let names: Vec<&str> = section.inside.iter().map(|node| self.setting.name(*node)).collect();
         let who = names.join(" + ");
         let state = if names.is_empty() { told!("free", "空闲") } else { told!("held by {who}", "{who} 占用") };

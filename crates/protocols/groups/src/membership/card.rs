@@ -41,7 +41,10 @@ fn news(records: &Records) -> Vec<Item> {
             Status::Failed => Item::refusal(FAILED),
             Status::Left => Item::note(words("left", "已离开")),
         };
-        Item::group([Item::Node(node), status])
+        // Good news outweighs bad news only by its number.
+        let raised =
+            (record.status == Status::Active).then(|| Item::note(told!("inc. {}", "世代 {}", record.incarnation)));
+        Item::group([Item::Node(node), status].into_iter().chain(raised))
     });
     items.collect()
 }

@@ -2,6 +2,7 @@
 
 use super::{GCounter, Msg, Op, Ret, Settings, State, Type, Values};
 use netsplit_sim::card::{Card, Content, Item, Row, Value, Words, words};
+use netsplit_sim::ordered::Set;
 use netsplit_sim::told;
 
 const COUNT: Words = words("count", "计数");
@@ -54,12 +55,23 @@ pub(super) fn content(Msg::State { state, .. }: &Msg) -> Content {
     // A counter travels as its numbers: totals could not be merged.
     let mut all =
         Vec::from_iter((state.count.value() > 0).then(|| Item::group([Item::note(COUNT), vector(&state.count)])));
+    if state.balance.up.value() > 0 || state.balance.down.value() > 0 {
+        all.push(Item::group([Item::note(words("added", "增加")), vector(&state.balance.up)]));
+        all.push(Item::group([Item::note(words("taken", "减少")), vector(&state.balance.down)]));
+    }
     all.extend(items(&Values {
         count: None,
-        balance: (state.balance.up.value() > 0 || state.balance.down.value() > 0).then(|| state.balance.value()),
+        balance: None,
         set: Some(state.set.elements()),
         register: state.register.value.clone(),
     }));
+    // A remove is news, too.
+    let gone: Set<_> = state.set.added.iter().map(|(it, _)| it).filter(|it| state.set.seen(it).is_empty()).collect();
+    if !gone.is_empty() {
+        all.push(Item::group(
+            [Item::note(words("removed", "已移除"))].into_iter().chain(gone.iter().map(Item::number)),
+        ));
+    }
     let is_empty = all.is_empty() && state.set.removed.is_empty();
     Content::new(all).heartbeat(is_empty)
 }
@@ -68,7 +80,7 @@ pub(super) fn request(op: &Op) -> Row {
     match op {
         Op::Count { by } => Row::new(COUNT, [Item::number(format!("+{by}"))]),
         Op::Increment { by } => Row::new(words("raise", "增加"), [Item::number(by)]),
-        Op::Decrement { by } => Row::new(words("lower", "减少"), [Item::number(by)]),
+        Op::Decrement { by } => Row::new(words("subtract", "减少"), [Item::number(by)]),
         Op::Add { element } => Row::new(words("add", "添加"), [Value::new(element).into()]),
         Op::Remove { element } => Row::new(words("remove", "移除"), [Value::new(element).into()]),
         Op::Assign { value } => Row::new(words("write", "写入"), [Value::new(value).into()]),

@@ -101,9 +101,10 @@ fn entry(counter: &GCounter, replica: NodeId) -> u64 {
 /// `theirs` is the counter that arrives next.
 fn counter(world: &World<Crdt>, me: NodeId, mine: &GCounter, theirs: &GCounter) -> Vec<Cell> {
     let cell = |id: NodeId| match (entry(mine, id), entry(theirs, id)) {
-        (here, there) if there > here => {
-            Cell::new([Value::new(here).settled(false).into(), Item::number(format!("max({here}, {there})"))])
-        }
+        (here, there) if there > here => Cell::new([
+            Item::number(here),
+            Item::note(told!("next: max({here}, {there})", "随后：max({here}, {there})")),
+        ]),
         (0, _) => Cell::new([Item::number(0)]),
         (here, _) if id == me => Cell::new([Value::new(here).into(), Item::note(words("own count", "本地计数"))]),
         (here, _) => Cell::new([Value::new(here).into(), Item::note(words("merged", "合并而来"))]),
@@ -124,10 +125,10 @@ fn balance(world: &World<Crdt>, State { balance, .. }: &State) -> Vec<Cell> {
 fn element(State { set, .. }: &State, element: &Text) -> Cell {
     let added = set.added.iter().filter(|(it, _)| it == element).count();
     let removed = added - set.seen(element).len();
-    let counts = Item::note(told!("{removed} of {added} adds removed", "{added} 次添加中移除 {removed} 次"));
+    let counts = Item::note(told!("adds: {added}, removed: {removed}", "添加 {added}，移除 {removed}"));
     match added {
         0 => Cell::new([Item::note(words("unknown", "未知"))]),
-        _ if removed == added => Cell::new([Item::note(words("removed", "已移除")), counts]),
+        _ if removed == added => Cell::new([Item::note(words("gone", "已不在")), counts]),
         _ => Cell::new([Value::new(element).into(), counts]),
     }
 }

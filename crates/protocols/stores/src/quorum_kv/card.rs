@@ -1,8 +1,8 @@
 //! What the picture shows of the quorum store: each node's versions and hints, and the answers that a client collects.
 
 use super::{
-    Client, Doubt, Msg, NodeDisk, Op, Order, Phase, QuorumKv, Record, Ret, Settings, Siblings, Text, Trouble, View,
-    Work,
+    Bug, Client, Doubt, Msg, NodeDisk, Op, Order, Phase, QuorumKv, Record, Ret, Settings, Siblings, Text, Trouble,
+    View, Work,
 };
 use crate::card::{ANSWERS, DATA, value};
 use netsplit_common::shared::commit::Outcome;
@@ -10,7 +10,7 @@ use netsplit_common::shared::disk_card::with_crashed;
 use netsplit_common::shared::kv_card;
 use netsplit_sim::card::{Card, Content, Item, MOST_VALUES, Quorum, Row, RowKind, Value, words};
 use netsplit_sim::ordered::Map;
-use netsplit_sim::{NodeId, World};
+use netsplit_sim::{NodeId, Span, World, told};
 
 pub(super) use kv_card::request;
 
@@ -89,7 +89,7 @@ pub(super) fn content(msg: &Msg) -> Content {
     match msg {
         Msg::Read { key, .. } => Content::new([Item::number(key)]),
         Msg::Have { siblings, .. } if siblings.versions.is_empty() => {
-            Content::new([Item::word(words("no value", "没有值"))])
+            Content::new([Item::refusal(words("no value", "没有值"))])
         }
         Msg::Have { siblings, .. } => Content::new(items(None, siblings)),
         Msg::Write { key, siblings, .. } | Msg::HandOn { key, siblings } => Content::new(items(Some(key), siblings)),
@@ -112,7 +112,16 @@ pub(super) fn content(msg: &Msg) -> Content {
     }
 }
 
-/// [`content`], with the version vector of a value that is written or read.
+/// The time stamp of a copy, if it comes from the writer's clock and decides which write wins.
+pub(super) fn clock_stamp(settings: &Settings, siblings: &Siblings) -> Option<Item> {
+    if !settings.broken(Bug::LastWriteWins) || siblings.versions.is_empty() {
+        return None;
+    }
+    let millis = siblings.stamp() / Span::millis(1).0;
+    Some(Item::note(told!("stamp {millis} ms", "时间戳 {millis} ms")))
+}
+
+/// [`content`], with the version vector or the time stamp of a value that is written or read.
 pub(super) fn content_in(world: &World<QuorumKv>, msg: &Msg) -> Content {
     let mut content = content(msg);
     if let Msg::Write { siblings, .. } | Msg::Have { siblings, .. } = msg
@@ -120,7 +129,8 @@ pub(super) fn content_in(world: &World<QuorumKv>, msg: &Msg) -> Content {
         && let Some(View::Client(client)) = world.ids().filter_map(|id| world.view(id)).last()
         && client.settings().config.order == Order::Versions
     {
-        content.items.push(version_vector(client.settings(), siblings));
+        let settings = client.settings();
+        content.items.push(clock_stamp(settings, siblings).unwrap_or_else(|| version_vector(settings, siblings)));
     }
     content
 }

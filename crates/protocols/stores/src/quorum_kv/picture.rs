@@ -3,7 +3,7 @@
 
 use super::{Bug, Client, Dot, How, Msg, Phase, QuorumKv, Ret, Settings, Siblings, Text, Trouble, View};
 use crate::card::value;
-use netsplit_common::picture::{Cell, Emphasis, Grid, LatestRequest, Picture, mention};
+use netsplit_common::picture::{Cell, Grid, LatestRequest, Picture, mention};
 use netsplit_common::shared::kv;
 use netsplit_sim::card::{Item, Value, words};
 use netsplit_sim::ordered::Map;
@@ -48,8 +48,10 @@ pub(super) fn picture(
         homes.iter().map(|home| (*home, key.and_then(|key| copy(world, *home, key)).unwrap_or_default())).collect();
     let sets = latest.map(|it| Sets::of(world, settings, it, &copies, delivered)).unwrap_or_default();
     let (writes, reads) = needed(settings);
-    let stored =
-        [Item::word(words("stored the write", "存下了写入"))].into_iter().chain(sets.written.clone().map(Item::Value));
+    // A count of 0 beside a write that the replicas have confirmed and dropped would say that it still waits.
+    let is_dropped = sets.stored.is_empty() && latest.is_some_and(|it| it.answer == Some(&Ret::Key(kv::Ret::Ok)));
+    let written = if is_dropped { None } else { sets.written.clone().map(Item::Value) };
+    let stored = [Item::word(words("stored the write", "存下了写入"))].into_iter().chain(written);
     // A client that counts hints needs fewer replicas, and the count must be the one that it goes by.
     let has_hint =
         |node: &NodeId| hint(world, *node, key).is_some_and(|(_, it)| Some(it.settled(true)) == sets.written);
@@ -64,10 +66,8 @@ pub(super) fn picture(
     for node in &settings.nodes {
         let mut held = copies.get(node).map_or_else(|| stand_in(world, *node, key), |copy| versions(key, copy));
         held.items.extend(copies.get(node).and_then(|copy| given_version(settings, key?, copy)));
+        held.items.extend(copies.get(node).and_then(|copy| super::card::clock_stamp(settings, copy)));
         let is_stale = sets.is_missed && sets.answered.contains(node);
-        if is_stale {
-            held.emphasis = Emphasis::Warning;
-        }
         if sets.late.contains(node) {
             held.items.push(Item::note(words("got it later", "之后才收到")));
         } else if is_stale {
@@ -131,7 +131,7 @@ fn hint(world: &World<QuorumKv>, id: NodeId, key: Option<&Text>) -> Option<(Node
 fn stand_in(world: &World<QuorumKv>, id: NodeId, key: Option<&Text>) -> Cell {
     match hint(world, id, key) {
         Some((home, held)) => Cell::new([held.into(), Item::note(words("hint for", "代管给")), Item::Node(home)]),
-        None => Cell::new([Item::note(words("other keys", "其他键"))]),
+        None => Cell::new([Item::note(words("not a replica", "不是副本"))]),
     }
 }
 

@@ -16,7 +16,7 @@ const SIZE: u64 = 1 << 16;
 const NODE: u64 = SIZE / 10;
 /// So many keys are drawn.
 const MOST_KEYS: usize = 200;
-/// The colours of more arcs cannot be told apart.
+/// Among more arcs, those that have moved are found only if the others are grey.
 const MOST_COLOURED: usize = 24;
 
 pub(super) fn picture(world: &World<ShardedKv>, latest: Option<&LatestRequest<ShardedKv>>) -> Option<Picture> {
@@ -39,25 +39,22 @@ pub(super) fn picture(world: &World<ShardedKv>, latest: Option<&LatestRequest<Sh
 
 /// Where the nodes stand. It does not depend on who is a member, so nothing moves.
 struct Places {
-    /// Of its points, each node takes the one that spreads the nodes most evenly.
+    /// Empty if a node has many points. At one of them, it would seem to own the keys before it.
     by_node: Map<NodeId, u64>,
     ascending: Vec<u64>,
 }
 
 impl Places {
     fn of(settings: &Settings) -> Places {
-        let circle = Ring::of(&Members::founded_by(&settings.nodes), settings).drawn(std::iter::empty());
         let mut by_node: Map<NodeId, u64> = Map::new();
-        for (point, node) in circle.into_iter().flat_map(|circle| circle.nodes) {
-            let (point, even) =
-                (u64::from(point), (2 * u64::from(node.0) + 1) * SIZE / (2 * settings.nodes.len() as u64));
-            let best = by_node.entry(node).or_insert(point);
-            if point.abs_diff(even) < best.abs_diff(even) {
-                *best = point;
+        let mut ascending = Vec::new();
+        if settings.config.points == 1 {
+            for (point, node) in points(&Ring::of(&Members::founded_by(&settings.nodes), settings)) {
+                by_node.insert(node, point);
+                ascending.push(point);
             }
         }
-        let ascending: Set<u64> = by_node.values().copied().collect();
-        Places { by_node, ascending: ascending.iter().copied().collect() }
+        Places { by_node, ascending }
     }
 
     /// Where a hash is drawn. The order of hashes stays.
@@ -98,7 +95,8 @@ impl Store<'_> {
             let cell = |key: &&Text| {
                 let before = self.before.owners(key);
                 let is_needless = self.founders.has(*node) && !before.iter().any(has_left);
-                match (before.contains(node), self.now.owners(key).contains(node)) {
+                let owners = self.now.owners(key);
+                let mut cell = match (before.contains(node), owners.contains(node)) {
                     (true, true) => Cell::new([Item::word(words("owns", "拥有"))]),
                     (true, false) => Cell::new([Item::note(words("loses", "失去"))]),
                     (false, true) => Cell::new([Item::word(words("gets", "获得"))]).with(if is_needless {
@@ -107,7 +105,13 @@ impl Store<'_> {
                         Emphasis::Warning
                     }),
                     (false, false) => Cell::new([]),
+                };
+                // The remainder picks the first owner.
+                if owners.first() == Some(node) {
+                    let count = self.members.all().count() as u64;
+                    cell.items.push(Item::number(format!("mod {count} = {}", digest(&***key) % count)));
                 }
+                cell
             };
             grid.add_row(*node, keys().map(cell));
         }
@@ -122,15 +126,18 @@ impl Store<'_> {
             let member = ring.add_member(*node, places.by_node.get(node).map(|point| places.drawn(*point)));
             member.tint = if self.members.has(*node) { self.tint(*node) } else { Tint::Plain };
         }
-        if self.is_in_ring_order() && !has_changed {
+        // With more keys, the shares of the nodes are of more interest.
+        if self.is_in_ring_order() && !has_changed && self.newest.len() <= 1 {
             self.follow_key(&mut ring, &places);
             return ring;
         }
+        for member in &mut ring.members {
+            member.label.extend(self.share(member.node));
+        }
         self.add_arcs(&mut ring, &places);
         let subject = self.subject();
-        for (key, stored) in self.newest.iter().take(MOST_KEYS) {
-            let name = value(Some(*key), stored.value.as_ref()).to_string();
-            let drawn = ring.add_key(places.drawn(position(key)), Bilingual { zh: name.clone(), en: name });
+        for key in self.newest.keys().take(MOST_KEYS) {
+            let drawn = ring.add_key(places.drawn(position(key)), told!("{key}", "{key}"));
             // After a join or a leave, the keys that it concerns are the subject.
             if !has_changed || self.has_moved(key) || self.lacks_copy(key) {
                 drawn.detail = self.copies(key);
@@ -143,6 +150,26 @@ impl Store<'_> {
             }
         }
         ring
+    }
+
+    /// What stands beside a node: that it is no member, or else how many keys it owns alone.
+    fn share(&self, node: NodeId) -> Option<Item> {
+        if !self.members.has(node) {
+            let has_left = self.founders.has(node);
+            return Some(Item::word(if has_left {
+                words("has left", "已离开")
+            } else {
+                words("not a member", "不是成员")
+            }));
+        }
+        // The keys that only a crashed node has are not known.
+        if self.settings.config.replicas > 1 || self.world.view(node).is_none() {
+            return None;
+        }
+        Some(Item::word(match self.newest.keys().filter(|key| self.now.owners(key).contains(&node)).count() {
+            1 => told!("1 key", "1 个键"),
+            count => told!("{count} keys", "{count} 个键"),
+        }))
     }
 
     /// The first member that is down.
@@ -195,20 +222,17 @@ impl Store<'_> {
         drawn.owners = owners;
     }
 
-    /// An arc is thick if it had another primary at the start. Among many arcs, the others are grey, unless all is as at the
-    /// start and a key lies on them.
+    /// An arc is thick if it had another primary at the start. Among many arcs, the others are then grey.
     fn add_arcs(&self, ring: &mut picture::Ring, places: &Places) {
         let (now, before) = (points(&self.now), points(&self.before));
         let owner = |points: &[(u64, NodeId)], end: u64| {
             points.get(points.partition_point(|(point, _)| *point < end)).or(points.first()).map(|(_, node)| *node)
         };
         let ends: Set<u64> = now.iter().chain(&before).map(|(point, _)| *point).collect();
-        let keys: Vec<u64> = self.newest.keys().take(MOST_KEYS).map(|key| position(key)).collect();
         for (from, to) in ends.last().into_iter().chain(ends.iter()).zip(ends.iter()) {
             let Some(node) = owner(&now, *to) else { continue };
             let style = if owner(&before, *to) == Some(node) { ArcStyle::Share } else { ArcStyle::Thick };
-            let holds = |at: u64| if from < to { *from < at && at <= *to } else { *from < at || at <= *to };
-            let matters = style == ArcStyle::Thick || (now == before && keys.iter().any(|at| holds(*at)));
+            let matters = style == ArcStyle::Thick || now == before;
             let tint = if matters || ends.len() <= MOST_COLOURED { self.tint(node) } else { Tint::Plain };
             ring.add_arc(places.drawn(*from), places.drawn(*to), tint, style);
         }
@@ -219,7 +243,7 @@ impl Store<'_> {
         let owners = self.now.owners(key);
         let owner = |node: &NodeId| match self.has_newest(*node, key) {
             Some(has) => Item::from(self.name(*node).settled(has)),
-            None => Item::no(Bilingual { en: self.settings.name(*node), zh: self.settings.name(*node) }),
+            None => Item::refusal(Bilingual { en: self.settings.name(*node), zh: self.settings.name(*node) }),
         };
         let others = nodes(self.world).filter(|(at, node)| !owners.contains(at) && node.disk().store.contains_key(key));
         owners.iter().map(owner).chain(others.map(|(at, _)| self.name(at).neutral().into())).collect()
@@ -313,7 +337,6 @@ impl Store<'_> {
         let owners = names(&owners);
         let points = self.settings.config.points;
         match having == count {
-            // The owners need not be the nodes that are drawn next.
             true => told!(
                 [owners],
                 "Each node has {points} points. After {key} come {owners}",

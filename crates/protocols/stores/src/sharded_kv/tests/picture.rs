@@ -1,7 +1,7 @@
 //! What the protocol's own picture shows.
 
 use netsplit_common::Entry;
-use netsplit_common::picture::{ArcStyle, Body, Tint};
+use netsplit_common::picture::{ArcStyle, Body};
 use netsplit_common::shared::kv;
 use netsplit_lab::{Plan, n};
 use netsplit_sim::NodeId;
@@ -21,17 +21,18 @@ fn the_keys_on_the_thick_arcs_move_to_a_node_that_joins() {
     };
     let moved = keys.iter().filter(|key| holder(key) == n(3)).count();
     let mut expected = vec![format!("n3 has joined: {moved} of 8 keys change owners")];
-    expected.extend(keys.map(|key| format!("{key}=1{}", if holder(key) == n(3) { ": n3" } else { "" })));
+    expected.extend(keys.map(|key| format!("{key}{}", if holder(key) == n(3) { ": n3" } else { "" })));
+    for node in 1..=3 {
+        let count = keys.iter().filter(|key| holder(key) == n(node)).count();
+        expected.push(format!("n{node}: {count} {}", if count == 1 { "key" } else { "keys" }));
+    }
     assert!(moved > 0);
     assert_eq!(lab.picture(), expected);
 
     let Some(Body::Ring(ring)) = ShardedKv::picture(lab.world(), None).map(|it| it.body) else {
         panic!("it is a ring")
     };
-    for member in &ring.members {
-        let own = ring.arcs.iter().find(|arc| Some((arc.from + arc.length) % ring.size) == member.position);
-        assert!(own.is_some_and(|arc| [&member.tint, &Tint::Plain].contains(&&arc.tint)), "{member:?}");
-    }
+    assert!(ring.members.iter().all(|it| it.position.is_none()), "a node with many points stands at none of them");
     for (key, drawn) in keys.into_iter().zip(&ring.keys) {
         let arc = ring.arcs.iter().find(|arc| (drawn.position + ring.size - arc.from - 1) % ring.size < arc.length);
         assert_eq!(arc.expect("arcs cover the circle").style == ArcStyle::Thick, holder(key) == n(3), "{key}");
