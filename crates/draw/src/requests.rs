@@ -32,7 +32,10 @@ fn unsettle(item: &mut Item) {
 /// A request and its answer on one row, for nodes that have data of their own.
 pub(crate) fn request_row(request: &Request, time: Time, asked: &Asked) -> Row {
     let [mut row, answer] = client_rows(Some(request), time, asked);
-    let with = |sign: Item| vec![Item::group(row.items.iter().take(1).flat_map(Item::parts).cloned().chain([sign]))];
+    // A list of nodes is one argument.
+    let first = if row.items.iter().all(|it| matches!(it, Item::Node(_))) { row.items.len() } else { 1 };
+    let with =
+        |sign: Item| vec![Item::group(row.items.iter().take(first).flat_map(Item::parts).cloned().chain([sign]))];
     let parts = || answer.items.iter().flat_map(Item::parts);
     let names_something = row.items.iter().flat_map(Item::parts).any(|it| matches!(it, Item::Value(_) | Item::Node(_)));
     let tells_more = parts().any(|it| matches!(it, Item::Value(_) | Item::No(_) | Item::Refusal(_)));

@@ -33,7 +33,7 @@ pub use clients::{Clients, server_count};
 pub use crashed::BeforeCrashes;
 pub use history::{Throughput, previous_requests, throughput};
 pub use inbox::{Stack, WAITS_AT, inboxes};
-pub use logs::{LogCell, LogRow, Logs, Read};
+pub use logs::{LogCell, LogRow, Logs, Read, log_message};
 use netsplit_protocols::any::{AnyRecording, AnyWorld, Described, Invoked};
 use netsplit_run::state::tree;
 use netsplit_run::{OpNow, Recorded, Session};

@@ -9,10 +9,11 @@ use crate::message_lane::Lane;
 use crate::phrase::{Phrase, Typesetter};
 use crate::subject::{Backdrop, Way};
 use crate::{Glance, Palette, Surface};
-use netsplit_analysis::picture::raft_message;
-use netsplit_sim::card::{Item, Value};
+use netsplit_analysis::picture::log_message;
+use netsplit_protocols::picture::PictureKind;
+use netsplit_sim::card::{Item, Value, words};
 use netsplit_sim::{EventId, NodeId};
-use netsplit_teaching::lesson::subject::{Acts, Message};
+use netsplit_teaching::lesson::subject::{Acts, Message, Said};
 
 /// Among more nodes than this, a label may cover some. They are dots then.
 const MOST_NODES: usize = 200;
@@ -25,7 +26,8 @@ impl Backdrop for ClusterView {
         self.paint_picture(surface, palette, glance);
     }
     fn nodes(&self) -> Vec<Rect> {
-        self.ids().filter(|_| self.nodes.len() <= MOST_NODES).filter_map(|node| self.rect(node)).collect()
+        let nodes = self.ids().filter(|_| self.nodes.len() <= MOST_NODES).filter_map(|node| self.rect(node));
+        nodes.chain(self.scene.iter().flat_map(|scene| scene.marks.iter().copied())).collect()
     }
     fn way(&self, message: &Message, _: &Glance) -> Option<Way> {
         let own = self.scene.iter().flat_map(|scene| &scene.ways).find(|(id, _)| *id == message.id);
@@ -50,11 +52,12 @@ impl Backdrop for ClusterView {
         if let Some((_, own)) = self.scene.iter().flat_map(|scene| &scene.wordings).find(|(id, _)| *id == message.id) {
             return Some(own.clone());
         }
-        if let Some(entry) = self.entry_of_arrows(message, glance) {
-            return Some(entry);
+        if let Some(said) = self.fitted_to_picture(message, glance) {
+            let wording = Wording { is_long: true, has_figures: true };
+            return Some(message_label::phrase(&said, message.row.tag, message.row.name.to, glance, wording));
         }
         let names_type = glance.now.step.as_ref().is_some_and(|it| it.mentions.has_type(message.row.tag.name));
-        let (name, mut items) = raft_message(glance.session, message.id, names_type)?;
+        let (name, mut items) = log_message(glance.session, message.id, names_type)?;
         glance.now.direction().trim(&mut items);
         items.insert(0, name);
         Some(Typesetter { names: glance.names(), lang: glance.lang }.phrase(&items, None))
@@ -68,21 +71,31 @@ impl Backdrop for ClusterView {
 }
 
 impl ClusterView {
-    /// Where the large figures are about one node, so is a message that has an entry for each.
-    fn entry_of_arrows(&self, message: &Message, glance: &Glance) -> Option<Phrase> {
-        let caption = &self.arrows.as_ref()?.caption;
-        let about = caption.iter().find(|item| matches!(item, Item::Node(_)))?;
-        let said = glance.now.subject()?.acts.iter().find_map(|acts| match &acts.what {
-            Acts::Messages(messages, said) if messages.contains(message) => Some(said),
+    /// What a message says, if the picture needs that in another form.
+    fn fitted_to_picture(&self, message: &Message, glance: &Glance) -> Option<Said> {
+        let mut said = glance.now.subject()?.acts.iter().find_map(|acts| match &acts.what {
+            Acts::Messages(messages, said) if messages.contains(message) => Some(said.clone()),
             _ => None,
         })?;
-        let mut said = said.clone();
-        let is_entry = |item: &Item| matches!(item.parts(), [Item::Node(_), _, ..]);
-        if !said.content.items.iter().all(is_entry) {
+        let items = &mut said.content.items;
+        // On a ruler, colours are kept for tokens and results.
+        if self.kind == PictureKind::Ruler
+            && let Some(Item::Value(value)) = items.first_mut()
+            && value.key.is_none()
+        {
+            *value = value.clone().neutral();
+            glance.now.direction().trim(items);
+            return Some(said);
+        }
+        // Where the arrows are about one node, so is a message that has an entry for each.
+        let about = self.arrows.as_ref()?.caption.iter().find(|item| matches!(item, Item::Node(_)))?;
+        if items.is_empty() || !items.iter().all(|item| matches!(item.parts(), [Item::Node(_), _, ..])) {
             return None;
         }
-        said.content.items.retain(|item| item.parts().first() == Some(about));
-        let wording = Wording { is_long: true, has_figures: true };
-        Some(message_label::phrase(&said, message.row.tag, message.row.name.to, glance, wording))
+        items.retain(|item| item.parts().first() == Some(about));
+        if items.is_empty() {
+            items.push(Item::group([Item::note(words("without", "不含")), about.clone()]));
+        }
+        Some(said)
     }
 }

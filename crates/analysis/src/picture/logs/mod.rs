@@ -3,15 +3,15 @@
 //!
 //! It is not made by `Entry::picture`, because it needs the past: a disk does not say which of its entries are committed.
 
+mod messages;
 mod multi_paxos;
 mod raft;
 mod raft_effects;
-mod raft_message;
 mod raft_read;
 mod row;
 mod script;
 
-pub use raft_message::raft_message;
+pub use messages::log_message;
 pub use row::{LogCell, LogRow, Read};
 
 use super::clients::server_count;

@@ -167,7 +167,7 @@ fn add_copy(cell: &Cell, rect: Rect, (range, tone): (&str, usize), setting: &Set
     let font = if leads { Font::Name } else { Font::Small };
     // Among many ranges, a colour does not tell which one this is.
     let whole = format!("{range}: {role}");
-    let role = if font.width(&whole) + CROWN + 12.0 <= rect.size.x { whole } else { role };
+    let role = if font.width(&whole) + CROWN + 6.0 <= rect.size.x { whole } else { role };
     if leads && font.width(&role) + CROWN + 4.0 <= rect.size.x && rect.size.y >= 14.0 {
         scene
             .shapes

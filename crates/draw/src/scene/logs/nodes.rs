@@ -29,13 +29,15 @@ impl Table<'_> {
             return self.scene.seat_server(row.node, rect, row.prominence == Prominence::Leading, self.setting);
         }
         let halo = if self.is_wide && !self.setting.has_inboxes { HALO } else { 0.0 };
-        let width = self.role - self.nodes - GAP - 1.5 * halo;
+        // At the left, clients have room to spare, but the edge of the picture has none.
+        let left = self.nodes.max(self.body.corner().x + halo / 2.0);
+        let width = self.role - left - GAP - halo;
         let widest = if self.setting.has_inboxes { SEAT } else { width / 3.0 };
         let size = (self.band_height() - 3.0 * TIMER).min(widest).max(26.0);
         let outer = (size + 3.0 * TIMER).max(self.band_height().min(width / 2.0)).min(width * 0.55);
         let x = match self.setting.has_inboxes {
             true => self.nodes + rows::GUTTER + SEAT / 2.0,
-            false => self.nodes + (halo + outer) / 2.0 + (width - outer) * rows::indent(nth, self.rows.len()),
+            false => left + outer / 2.0 + (width - outer) * rows::indent(nth, self.rows.len()),
         };
         let fill = match row.prominence {
             Prominence::Leading => Some(Colour::Text),
