@@ -37,7 +37,7 @@ fn spanner_shows_the_wait_and_only_the_ranges_that_explain_it() {
         lines(&*played("spanner/calm", 110)),
         [
             "s1's latest time was 150: it waits until its earliest is past that",
-            "s1: earliest 100, latest 180; commit timestamp 150; to be sure that 150 is past, it waits (80 to 161 ms)",
+            "s1: earliest 100, latest 180; commit timestamp 150; to let 150 pass: commit wait (80 to 161 ms)",
             "c1: transfer x y 10 (from 40 ms)",
             "c2: earliest 40, latest 120",
         ]
@@ -51,7 +51,7 @@ fn a_commit_wait_stays_in_the_picture() {
         lines[..2],
         [
             "The commit was answered only when its timestamp 140 was surely past",
-            "s1: earliest 185, latest 265; commit timestamp 140; to be sure that 140 is past, it waits (70 to 151 ms)"
+            "s1: earliest 185, latest 265; commit timestamp 140; to let 140 pass: commit wait (70 to 151 ms)"
         ]
     );
 }

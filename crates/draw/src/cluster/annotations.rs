@@ -14,6 +14,8 @@ use netsplit_sim::{NodeId, Topology};
 const SITE_NAME: Point = point(60.0, 22.0);
 /// How far the ground of a side reaches beyond what a scene has on it.
 const GROUND: f64 = 8.0;
+/// More arrows than this cannot be told apart.
+pub(super) const TANGLE: usize = 24;
 
 impl ClusterView {
     /// The nodes must have their seats and their texts.
@@ -75,6 +77,15 @@ impl ClusterView {
             .filter(is_drawn)
             .filter(|(a, b)| !self.has_arrow(*a, *b))
             .collect()
+    }
+
+    /// A note's figure does without more arrows than anybody can follow, and without the words that name them.
+    pub(super) fn leave_out_tangle(&mut self, glance: &Glance) {
+        let is_told = glance.now.subject().is_some_and(|subject| subject.is_complete);
+        if let Some(arrows) = self.arrows.as_mut().filter(|arrows| is_told && arrows.all.len() > TANGLE) {
+            arrows.all.clear();
+            arrows.caption.drain(..arrows.caption.len().min(1));
+        }
     }
 
     /// Whether the picture has an arrow of its own between two nodes, in either direction.

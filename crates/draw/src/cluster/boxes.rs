@@ -5,7 +5,11 @@ use super::{ClusterView, Detail, InboxPlace, Lane, typeset};
 use crate::geometry::{Point, Rect, point};
 use crate::wrong;
 use netsplit_protocols::Arrow;
-use netsplit_sim::NodeId;
+use netsplit_sim::{NodeId, Topology};
+
+/// The bend of an arrow on a loop, which leaves room for a label inside, and that of an arrow between discs. In pixels.
+const LOOP: f64 = 135.0;
+const BOW: f64 = 70.0;
 
 impl ClusterView {
     /// How a node is drawn, if there is room for cards.
@@ -59,8 +63,14 @@ impl ClusterView {
     }
     /// The lane of one of the protocol's arrows. Those of a loop bulge, so that two opposite ones form a ring.
     pub(super) fn arrow_lane(&self, &Arrow { from, to, is_in_loop, .. }: &Arrow) -> Option<Lane> {
-        let bend = self.bend(from, to) + if is_in_loop { 70.0 } else { 0.0 };
-        let lane = Lane::middle_line(self.port(from, to)?, self.port(to, from)?, bend);
+        let (start, end) = (self.port(from, to)?, self.port(to, from)?);
+        let mut bend = self.bend(from, to) + if is_in_loop { LOOP } else { 0.0 };
+        if self.detail == Detail::Discs && self.topology == Topology::Mesh {
+            // Straight, it would run through the discs between its ends, in a row or round the circle.
+            let right = end.middle.minus(start.middle).unit().right();
+            bend += BOW.copysign(self.room().middle.minus(start.middle).dot(right));
+        }
+        let lane = Lane::middle_line(start, end, bend);
         // It ends before the break of a cut link.
         Some(if self.links.is_cut(from, to) { lane.until(0.45) } else { lane })
     }

@@ -241,7 +241,8 @@ impl CardLayer {
             // Only an event changes data, and after a jump everything would be marked.
             let changed = (moved && !jumped).then_some(glance.wall_ms);
             data.rows = with_changes(rows, std::mem::take(&mut data.rows), changed);
-            if moved && glance.pace == 0.0 && nodes.len() <= TIMED {
+            // A large figure is no row of the card, so it cannot be compared with that.
+            if moved && glance.pace == 0.0 && nodes.len() <= TIMED && !data.is_large {
                 mark_latest_event(&mut data.rows, glance, now);
             }
             mark_told_changes(&mut data.rows, glance, now);
@@ -314,7 +315,8 @@ fn with_changes(rows: Vec<Row>, old: Vec<ShownRow>, wall_ms: Option<f64>) -> Vec
 /// Compares rows with those before the node's latest event: all if that is the run's latest, and else only a clock. After a
 /// jump, the picture before says nothing about that.
 fn mark_latest_event(rows: &mut [ShownRow], glance: &Glance, now: &NodeNow) {
-    let is_latest = now.latest == glance.now.cursor().latest() && now.condition == Condition::Up;
+    let is_at_note = glance.now.step.as_ref().is_some_and(|step| step.changes.is_some());
+    let is_latest = now.latest == glance.now.cursor().latest() && now.condition == Condition::Up && !is_at_note;
     let is_compared = |shown: &ShownRow| is_latest || shown.row.kind == RowKind::Clock;
     let latest = now.latest.filter(|_| rows.iter().any(is_compared));
     let (Recorded::Run(recording), Some(latest)) = (glance.session.recorded(), latest) else { return };
@@ -331,7 +333,7 @@ fn mark_latest_event(rows: &mut [ShownRow], glance: &Glance, now: &NodeNow) {
 
 /// Marks the rows that have changed since the note before, while the run stands at a note.
 fn mark_told_changes(rows: &mut [ShownRow], glance: &Glance, now: &NodeNow) {
-    for change in glance.now.step.iter().flat_map(|step| &step.changes).filter(|it| it.node == now.id) {
+    for change in glance.now.step.iter().flat_map(|step| &step.changes).flatten().filter(|it| it.node == now.id) {
         if let Some(shown) = rows.iter_mut().find(|shown| shown.row.label == change.row.label) {
             (shown.before, shown.event) = (Some(change.was.clone()), glance.now.cursor().latest());
         }

@@ -289,8 +289,9 @@ impl ClusterView {
             mail.spots.retain(|spot| glance.hover == Some(Thing::Message(spot.id, spot.name)));
         }
         if let Some(subject) = glance.now.subject() {
-            let stands_back = |spot: &Spot| subject.is_complete && spot.has_arrived;
-            mail.spots.retain(|spot| !subject.has_message(spot.id) && !stands_back(spot));
+            // By hand, the next move needs the other messages, so they only fade.
+            let goes = |spot: &Spot| subject.is_complete && (spot.has_arrived || !is_by_hand(glance.session));
+            mail.spots.retain(|spot| !subject.has_message(spot.id) && !goes(spot));
         }
         self.mail = mail;
         let room = self.room();
@@ -346,6 +347,7 @@ impl ClusterView {
         let first = self.cards.nodes.is_empty() && self.demand == Demand::default();
         let had_arrows = self.arrows.is_some();
         self.arrows = self.scene.is_none().then(|| picture::arrows(session, selected)).flatten();
+        self.leave_out_tangle(glance);
         self.cards.read(glance, &self.outside, self.arrows.as_ref());
         self.read_partition(session, (gently && !first).then_some(glance.wall_ms));
         self.read_footer(glance);

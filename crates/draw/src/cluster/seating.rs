@@ -6,6 +6,7 @@ use crate::Glance;
 use crate::geometry::{Point, Rect, point};
 use netsplit_analysis::picture::{server_count, symbols};
 use netsplit_run::Session;
+use netsplit_sim::card::Item;
 use netsplit_sim::{Face, NodeId, Prominence, Time, Topology};
 use netsplit_text::CollectMap;
 
@@ -90,7 +91,10 @@ impl ClusterView {
     pub(super) fn seats(&self, shown: &[NodeId], whole: Rect, demand: Demand) -> layout::Layout {
         let sites: Vec<u16> = shown.iter().filter_map(|node| self.sites.get(node.index()).copied()).collect();
         let outside: Vec<bool> = shown.iter().filter_map(|node| self.outside.get(node.index()).copied()).collect();
-        let skips_lines = self.arrows.as_ref().is_some_and(|arrows| arrows.figures.is_empty());
+        // The colour of a disc shows a value, but no number.
+        let is_value = |item: &Item| matches!(item, Item::Value(_));
+        let skips_lines =
+            self.arrows.as_ref().is_some_and(|it| it.figures.iter().all(|(_, row)| row.items.iter().all(is_value)));
         let mut plan =
             Plan { room: whole, topology: &self.topology, outside: &outside, sites: &sites, demand, skips_lines };
         // Arrows need the open space between the nodes.

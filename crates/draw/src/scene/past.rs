@@ -4,9 +4,11 @@ use crate::Glance;
 use crate::requests::request_row;
 use netsplit_analysis::picture::{Request, Throughput, previous_requests, requests, throughput};
 use netsplit_protocols::picture::{Body, Gauge, Picture, Ruler};
-use netsplit_sim::NodeId;
 use netsplit_sim::card::Row;
 use netsplit_sim::trace::MessageRow;
+use netsplit_sim::{EventId, NodeId, Time};
+use netsplit_teaching::lesson::subject::Acts;
+use std::ops::Range;
 
 /// A ruler's arrows are looked for among so many of the latest events.
 const MOST_SCANNED: u32 = 2_000;
@@ -17,10 +19,16 @@ pub(crate) struct Past {
     /// By node: its previous request and its current one, with their answers. A lost write shows only in both together.
     pub requests: Vec<[Option<Row>; 2]>,
     pub throughput: Throughput,
+    /// Whether that is drawn. A lesson without figures leaves it out.
+    pub has_chart: bool,
     /// The arrows that a partition or a cut interrupts.
     pub severed: Vec<(NodeId, NodeId)>,
     /// The messages to those lanes of a ruler that show their arrivals as arrows.
     pub arrivals: Vec<MessageRow>,
+    /// The acts of a note's subject that are no messages, each with its node and its time.
+    pub marks: Vec<(EventId, NodeId, Time)>,
+    /// The times that a note has its ruler show.
+    pub times: Option<Range<Time>>,
 }
 
 impl Past {
@@ -28,7 +36,7 @@ impl Past {
     pub fn of(picture: Option<&Picture>, glance: &Glance) -> Past {
         let pipeline = match picture.map(|picture| &picture.body) {
             Some(Body::Pipeline(pipeline)) => pipeline,
-            Some(Body::Ruler(ruler)) => return Past { arrivals: arrivals(ruler, glance), ..Past::default() },
+            Some(Body::Ruler(ruler)) => return Past::of_ruler(ruler, glance),
             _ => return Past::default(),
         };
         let session = glance.session;
@@ -38,6 +46,7 @@ impl Past {
         let mut past = Past { severed: severed.collect(), ..Past::default() };
         if pipeline.has_curve {
             past.throughput = throughput(session);
+            past.has_chart = glance.now.direction().shows_figures();
             return past;
         }
         let current = requests(session);
@@ -46,6 +55,20 @@ impl Past {
         for (place, all) in [&previous_requests(session, &current), &current].into_iter().enumerate() {
             for request in all {
                 past.requests[request.node.index()][place] = Some(row(request));
+            }
+        }
+        past
+    }
+
+    fn of_ruler(ruler: &Ruler, glance: &Glance) -> Past {
+        let mut past = Past { arrivals: arrivals(ruler, glance), ..Past::default() };
+        let direction = glance.now.direction();
+        if !direction.is_of_problem() {
+            past.times = direction.times().cloned();
+        }
+        for acts in glance.now.subject().into_iter().flat_map(|subject| &subject.acts) {
+            if let Acts::Mark(event, Some(node), _) = acts.what {
+                past.marks.extend(glance.session.trace().event(event).map(|row| (event, node, row.at)));
             }
         }
         past

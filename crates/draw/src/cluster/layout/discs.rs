@@ -6,7 +6,7 @@ use netsplit_text::SharedSort;
 use std::collections::BTreeMap;
 
 /// The largest radius, in pixels.
-const LARGEST: f64 = 15.0;
+const LARGEST: f64 = 18.0;
 /// From this radius on, a disc carries its name.
 pub const NAMED: f64 = 12.0;
 /// The distance between clients.
@@ -14,7 +14,7 @@ const STEP: f64 = 34.0;
 
 /// The group by the shape of its network, and the clients in columns beside it.
 pub fn layout(plan: &Plan) -> Layout {
-    let margin = (plan.room.size.y / 12.0).min(LARGEST + 8.0);
+    let margin = (plan.room.size.y / 12.0).min(LARGEST + 14.0);
     let room = plan.room.grown(-margin);
     let room = Rect { size: point(room.size.x.max(1.0), room.size.y.max(1.0)), ..room };
     let (inside, outside) = plan.inside_and_outside(0..plan.outside.len());

@@ -32,7 +32,10 @@ impl Painter<'_> {
         self.surface.stroke(&self.palette.accent, 1.75);
         for now in self.glance.now.nodes().iter().filter(|now| self.view.is_shown(now.id)) {
             if standing(&now.id) == Standing::Down && now.latest.is_some() {
-                marks::down(self.surface, self.palette, self.at(now.id), self.view.radius().min(8.0));
+                // On a disc with a name, it stands at the corner.
+                let radius = self.view.radius();
+                let aside = if radius >= NAMED { 0.9 * radius } else { 0.0 };
+                marks::down(self.surface, self.palette, self.at(now.id).minus(point(aside, aside)), radius.min(7.0));
             }
         }
         self.disc_signs(&tones);
@@ -71,7 +74,7 @@ impl Painter<'_> {
                 self.surface.begin_path();
                 signs::bars(self.surface, at, radius * 0.7);
                 self.surface.fill(ink);
-            } else if now.condition == Condition::Up && radius >= NAMED && Font::Small.width(name) < 2.0 * radius {
+            } else if radius >= NAMED && Font::Small.width(name) < 2.0 * radius {
                 let below = if self.symbol(now.id) == Symbol::Person { 0.62 } else { 0.0 };
                 self.surface.standing_for(&[Meaning::Node(now.id)], || {
                     self.surface.text(name, at.x, at.y + below * radius, &self.palette.fonts.small, ink, Align::Middle);

@@ -9,6 +9,7 @@ use crate::geometry::{Rect, point};
 use crate::phrase::Look;
 use crate::scene::{Colour, Seat};
 use netsplit_analysis::picture::Symbol;
+use netsplit_protocols::picture::first_value;
 use netsplit_run::NodeNow;
 
 impl Painter<'_> {
@@ -58,8 +59,11 @@ impl Painter<'_> {
 
     /// The disc of a server. A leader's is dark, so that colour is left to the values.
     pub(super) fn server(&self, now: &NodeNow, text: &BoxText, rect: Rect) {
+        // Beside arrows about a node, such as next hops, a fill that is about all other nodes would be misread.
+        let is_about_one = self.view.arrows.as_ref().is_some_and(|it| first_value(&it.caption).is_none());
         let fill = match Standing::of(now) {
             Standing::Leading => Some(Colour::Text),
+            Standing::Striving if is_about_one => None,
             Standing::Striving => Some(Colour::Accent),
             Standing::Plain | Standing::Outside | Standing::Down => None,
         };

@@ -64,7 +64,11 @@ impl Fitter<'_> {
         let mut lines = self.inline(count - usize::from(status.is_some()), width);
         lines.extend(status);
         let widest = lines.iter().map(|line| line.phrase.width * line.scale).fold(self.symbol_width(), f64::max);
-        let size = point(widest, SYMBOL + if lines.is_empty() { 0.0 } else { LEADING + ROW * lines.len() as f64 });
+        let mut size = point(widest, SYMBOL + if lines.is_empty() { 0.0 } else { LEADING + ROW * lines.len() as f64 });
+        // Large letters fill their line, and frames and arrows must keep off them.
+        if lines.iter().any(|line| line.scale > 1.0) {
+            size = size.plus(point(2.0 * GAP, LEADING));
+        }
         let (name, has_sign) = (self.name(), self.has_sign());
         BoxText { name, has_sign, symbol_width: self.symbol_width(), size, lines, ..BoxText::default() }
     }

@@ -8,11 +8,16 @@ use crate::scene::shape::{Colour, Pen, Shape};
 use crate::surface::Align;
 use netsplit_protocols::picture::{Emphasis, PipelineArrow};
 use netsplit_sim::{Bilingual, NodeId};
+use netsplit_teaching::lesson::Subject;
 
 /// The distance that an arrow keeps from its nodes, in pixels.
 const CLEAR: f64 = 4.0;
 /// A shorter arrow has no label.
 const SHORTEST: f64 = 56.0;
+
+const PLAIN: Pen = Pen { colour: Colour::StrongLine, width: 1.25, is_dashed: false };
+/// The way of the copies within a stage.
+const COPIES: Pen = Pen { colour: Colour::Text, width: 2.25, is_dashed: false };
 
 /// An arrow that is laid out: a quadratic Bézier curve.
 struct Path<'a> {
@@ -22,20 +27,17 @@ struct Path<'a> {
     end: Point,
     pen: Pen,
     is_severed: bool,
+    is_in_stage: bool,
 }
 
 /// Call it last: the arrows go behind all other shapes, and their labels where room is left.
 pub(super) fn lay_out(arrows: &[PipelineArrow], has_queues: bool, setting: &Setting, scene: &mut Scene) {
     let mut paths: Vec<Path> = arrows.iter().filter_map(|arrow| Path::of(arrow, setting, scene)).collect();
-    // Beside the messages that a note tells of, these arrows would look like further messages.
-    let told = Vec::from_iter(setting.subject.iter().flat_map(|it| it.messages()).map(|it| it.row.name));
-    if !told.is_empty() {
-        paths.retain(|Path { arrow, .. }| {
-            let ends = [(arrow.from, arrow.to), (arrow.to, arrow.from)];
-            let is_told = told.iter().any(|name| ends.contains(&(name.from, name.to)));
-            // Only its arrows show that a balancer stands before the queues.
-            !is_told && (has_queues || arrow.emphasis == Emphasis::Alarm)
-        });
+    if let Some(subject) = setting.subject.filter(|it| !it.acts.is_empty()) {
+        paths.retain(|path| path.stays_beside(subject, arrows, has_queues));
+        for path in paths.iter_mut().filter(|path| path.pen == COPIES) {
+            path.pen = PLAIN;
+        }
     }
     for &Path { arrow, start, control, end, pen, .. } in &paths {
         scene.links.push((arrow.from, arrow.to));
@@ -67,9 +69,13 @@ pub(super) fn common_label<'a>(arrows: &'a [PipelineArrow], stages: &[Vec<NodeId
 }
 
 /// Frames two stages, and draws one arrow from frame to frame.
-pub(super) fn between_frames(frames: [Rect; 2], label: &str, scene: &mut Scene) {
+pub(super) fn between_frames(frames: [Rect; 2], label: &str, setting: &Setting, scene: &mut Scene) {
     let pen = Some(Pen::solid(Colour::StrongLine, 1.0));
     scene.shapes.extend(frames.map(|rect| Shape::Box { rect, corner: 12.0, fill: None, pen }));
+    // The messages of a note need the room between the frames.
+    if setting.subject.is_some_and(|subject| subject.messages().next().is_some()) {
+        return;
+    }
     let (start, end) = (frames[0].at(1.0, 0.5), frames[1].at(0.0, 0.5));
     scene.shapes.push(Shape::arrow(start, end, Pen::solid(Colour::Text, 2.25)));
     let lines = Font::Name.wrapped(label, end.x - start.x - 2.0 * CLEAR, 2);
@@ -101,17 +107,29 @@ impl<'a> Path<'a> {
             control = start.toward(end, 0.5);
         }
         let is_severed = setting.past.severed.contains(&(arrow.from, arrow.to));
+        let is_in_stage = (from.middle.x - to.middle.x).abs() < 1.0;
         let pen = match arrow.emphasis {
             Emphasis::Alarm => Pen::dashed(Colour::Danger, 1.5),
             Emphasis::Warning => Pen::dashed(Colour::Warning, 1.5),
             _ if is_severed || setting.is_down(arrow.from) || setting.is_down(arrow.to) => {
                 Pen::dashed(Colour::StrongLine, 1.25)
             }
-            // The way of the copies within a stage.
-            _ if (from.middle.x - to.middle.x).abs() < 1.0 => Pen::solid(Colour::Text, 2.25),
-            _ => Pen::solid(Colour::StrongLine, 1.25),
+            _ if is_in_stage => COPIES,
+            _ => PLAIN,
         };
-        Some(Path { arrow, start, control, end, pen, is_severed })
+        Some(Path { arrow, start, control, end, pen, is_severed, is_in_stage })
+    }
+
+    /// Beside the acts of a note, most arrows would look like further messages. Those stay that show how the nodes are
+    /// connected: in a chain, or through a balancer before their queues.
+    fn stays_beside(&self, subject: &Subject, all: &[PipelineArrow], has_queues: bool) -> bool {
+        let PipelineArrow { from, to, ref label, emphasis } = *self.arrow;
+        if subject.messages().any(|it| [(from, to), (to, from)].contains(&(it.row.name.from, it.row.name.to))) {
+            return false;
+        }
+        let is_only_one = all.iter().filter(|it| it.from == from).count() == 1;
+        let is_of_chain = self.is_in_stage && is_only_one && label.en.is_empty();
+        has_queues || is_of_chain || emphasis == Emphasis::Alarm
     }
 }
 

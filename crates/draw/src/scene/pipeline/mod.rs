@@ -54,7 +54,7 @@ pub(super) fn lay_out(pipeline: &Pipeline, room: Rect, setting: &Setting, scene:
         scene.bends.insert((pair[1], pair[0]), 0.0);
     }
     scene.gutter = (room.size.x * 0.07).clamp(22.0, 90.0);
-    if pipeline.has_curve && room.size.y >= 220.0 {
+    if setting.past.has_chart && room.size.y >= 220.0 {
         curve::lay_out(take_bottom(&mut room, 0.3, 150.0), setting, scene);
     }
     let strip = aside.first().map(|first| {
@@ -82,7 +82,7 @@ pub(super) fn lay_out(pipeline: &Pipeline, room: Rect, setting: &Setting, scene:
         // The frames have no room for pills between their nodes.
         layout.scene.has_pills = false;
         let frames = [layout.first_of_two(room), between(room, last, room.at(1.0, 0.0).x)];
-        arrows::between_frames(frames.map(|it| it.grown(6.0)), setting.lang.either(label), scene);
+        arrows::between_frames(frames.map(|it| it.grown(6.0)), setting.lang.either(label), setting, scene);
     } else {
         arrows::lay_out(&pipeline.arrows, has_queues, setting, scene);
     }

@@ -77,16 +77,19 @@ impl Layout<'_> {
         messages.any(|it| (it.row.name.from, it.row.name.to) == (from, to))
     }
 
-    /// A line that ends at a bar before its middle, so that two opposite ones face each other. It bows outward, and leaves the
+    /// A line that ends at a bar before its receiver, or that faces an opposite one. It bows outward, and leaves the
     /// straight way to messages. False if it has no room for its text.
     fn add_stopped(&mut self, from: NodeId, to: NodeId, text: &str, pen: Pen) -> bool {
-        const SHARE: f64 = 0.44;
+        let is_opposite = |(a, b, arrow): &(NodeId, NodeId, RingArrow)| {
+            (*b, *a) == (from, to) && matches!(arrow, RingArrow::Pending(_))
+        };
+        let share = if self.ring.arrows.iter().any(is_opposite) { 0.44 } else { 0.85 };
         let Some((a, b)) = self.scene.rect(from).zip(self.scene.rect(to)) else { return false };
         let inward = self.room.middle.minus(a.middle).dot(b.middle.minus(a.middle).unit().right());
         let control = a.middle.control_toward(b.middle, -(0.75 * self.radius).copysign(inward));
         let edge = |disc: Rect| disc.middle.plus(control.minus(disc.middle).unit().times(disc.size.x / 2.0 + 1.0));
         let (start, end) = (edge(a), edge(b));
-        let (control, end) = (start.toward(control, SHARE), start.along_curve(control, end, SHARE));
+        let (control, end) = (start.toward(control, share), start.along_curve(control, end, share));
         let across = end.minus(control).unit().right().times(0.3 * self.disc);
         self.scene.shapes.push(Shape::Curve { start, control, end, pen, is_arrow: false });
         self.scene.shapes.push(Shape::line(end.minus(across), end.plus(across), Pen::solid(pen.colour, 4.0)));

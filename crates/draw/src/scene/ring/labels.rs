@@ -38,11 +38,12 @@ impl Layout<'_> {
                 || self.setting.selected == Some(member.node)
         };
         let members = self.members.iter().copied().enumerate();
-        let (first, others): (Vec<_>, Vec<_>) = members.partition(|(_, member)| stands_out(member));
+        let (mut first, others): (Vec<_>, Vec<_>) = members.partition(|(_, member)| stands_out(member));
         let mut keys: Vec<&RingKey> = ring.keys.iter().collect();
         keys.shared_sort_by_key(|key| (!self.is_told(key), key.tint == Tint::Plain, key.position));
         keys.truncate(MOST_KEYS);
-        // The key that is looked for must not be pushed away from its dot.
+        // The key that is looked for and its owner must not be pushed away.
+        first.extract_if(.., |(_, it)| it.tint == Tint::Marked).for_each(|(_, member)| self.add_member_label(member));
         let sought: Vec<&RingKey> = keys.extract_if(.., |key| key.tint == Tint::Marked).collect();
         self.add_key_labels(&sought);
         first.into_iter().for_each(|(_, member)| self.add_member_label(member));
@@ -217,6 +218,9 @@ impl Layout<'_> {
             self.at(angle, self.radius),
             Rect { middle: rect.at(0.5, 0.0).plus(point(0.0, HEIGHT / 2.0)), size: head },
         );
+        if key.tint == Tint::Marked {
+            self.taken.extend(dot.boxes_along(dot.toward(head.middle, 0.5), head.middle));
+        }
         // The line goes behind all other shapes, so that it crosses no label.
         self.scene.shapes.insert(0, Shape::line(dot, head.middle, Pen::solid(fill.unwrap_or(Colour::StrongLine), 1.0)));
         self.scene.shapes.push(Shape::filled(head, 6.0, fill.unwrap_or(Colour::Well)));

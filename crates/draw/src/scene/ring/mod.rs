@@ -62,7 +62,8 @@ fn lay_out_one(ring: &Ring, room: Rect, setting: &Setting, scene: &mut Scene) {
     let radius = (room.size.x / 2.0 - outside.x).min(room.size.y / 2.0 - outside.y).clamp(12.0, 300.0);
     let disc = (0.72 * TAU * radius / placed.max(1) as f64).min(0.3 * radius).max(if placed <= 8 { 28.0 } else { 0.0 });
     let disc = disc.clamp(DISC.0, if is_roomy { DISC.1 } else { 0.75 * DISC.1 });
-    let mut layout = Layout { ring, members, setting, scene, room, radius, disc, taken: Vec::new() };
+    let taken = scene.obstacles();
+    let mut layout = Layout { ring, members, setting, scene, room, radius, disc, taken };
     layout.seat_members();
     layout.add_arcs();
     if let Some(section) = &ring.section {
@@ -81,12 +82,11 @@ fn seat_others(others: &[NodeId], room: Rect, setting: &Setting, scene: &mut Sce
     if !is_wide || CLIENT.y * others.len() as f64 > room.size.y {
         return scene.seat_clients_below(others, room.size.x, room, setting);
     }
-    let column = Rect::from_corner(room.corner(), point(CLIENTS, room.size.y));
+    let column = Rect::between(room.at(1.0, 0.0).minus(point(CLIENTS, 0.0)), room.at(1.0, 1.0));
     for (client, place) in others.iter().zip(strips(column, others.len())) {
         scene.seat_client(*client, place, setting);
     }
-    // The ring stays in the middle, whether there are clients or not.
-    if others.is_empty() { room } else { Rect { size: room.size.minus(point(2.0 * CLIENTS, 0.0)), ..room } }
+    room
 }
 
 /// A ring while it is laid out. Its middle is that of the room.

@@ -5,48 +5,62 @@ use crate::scene::shape::{Colour, Pen, Shape};
 
 /// The free room at each end of a label, in pixels.
 pub(super) const PADDING: f64 = 4.0;
-/// A line stops so far from the middle of a label.
-const CLEARANCE: f64 = 17.0;
+/// A line stops so far from a label.
+const CLEARANCE: f64 = 3.0;
 
 pub(super) struct Labels {
     /// Labels stay between its left and right edges.
     plot: Rect,
-    /// Where the lines through all lanes are: true time, and the stamps.
-    lines: Vec<f64>,
+    /// Small boxes that cover the arrows.
+    arrows: Vec<Rect>,
+    /// The bars, which the lines through all lanes pass behind.
+    bars: Vec<Rect>,
     taken: Vec<Rect>,
     shapes: Vec<Shape>,
 }
 
 impl Labels {
-    pub fn new(plot: Rect, lines: Vec<f64>) -> Labels {
-        Labels { plot, lines, taken: Vec::new(), shapes: Vec::new() }
+    pub fn new(plot: Rect) -> Labels {
+        Labels { plot, arrows: Vec::new(), bars: Vec::new(), taken: Vec::new(), shapes: Vec::new() }
     }
 
-    /// Whether no line through all lanes would meet a label.
-    pub fn is_clear(&self, label: &Shape) -> bool {
-        label
-            .label_rect()
-            .is_some_and(|rect| self.lines.iter().all(|x| (x - rect.middle.x).abs() > rect.size.x / 2.0 + 2.0))
+    /// Labels that have a choice keep off this arrow.
+    pub fn avoid(&mut self, [start, end]: [Point; 2]) {
+        self.arrows.extend(start.boxes_along(start.toward(end, 0.5), end));
+    }
+    pub fn hide_lines_behind(&mut self, bar: Rect) {
+        self.bars.push(bar);
     }
 
-    /// Adds the first of some labels that has room, and prefers one that no line meets.
-    pub fn place_any(&mut self, labels: &[(Shape, Colour)]) -> bool {
-        let (clear, crossed): (Vec<_>, Vec<_>) = labels.iter().partition(|(label, _)| self.is_clear(label));
-        clear.into_iter().chain(crossed).any(|(label, ground)| self.place(label.clone(), Some(*ground)))
+    /// Whether a word is written at this height.
+    pub fn has_word(&self, word: &str, y: f64) -> bool {
+        self.shapes.iter().any(|it| matches!(it, Shape::Text { text, at, .. } if text == word && at.y == y))
     }
 
-    /// A line from `top` down through all lanes, with a gap round each label that it meets.
+    /// Adds the first of some labels that has room, and prefers one that no arrow meets.
+    pub fn place_any(&mut self, labels: &[Shape], ground: Option<Colour>) -> bool {
+        let is_clear =
+            |label: &&Shape| label.label_rect().is_some_and(|it| !self.arrows.iter().any(|a| a.overlaps(it)));
+        let (clear, crossed): (Vec<_>, Vec<_>) = labels.iter().partition(is_clear);
+        clear.into_iter().chain(crossed).any(|label| self.place(label.clone(), ground))
+    }
+
+    /// A line from `top` down through all lanes, with a gap at each label and each bar that it meets.
     pub fn line_from(&self, top: Point, pen: Pen) -> Vec<Shape> {
         let bottom = self.plot.at(0.0, 1.0).y + 2.0;
-        let met = self.taken.iter().filter(|rect| {
-            (top.y..bottom).contains(&rect.middle.y) && (rect.middle.x - top.x).abs() < rect.size.x / 2.0
-        });
-        let mut gaps: Vec<f64> = met.map(|rect| rect.middle.y).collect();
-        gaps.sort_by(f64::total_cmp);
-        let starts = [top.y].into_iter().chain(gaps.iter().map(|y| y + CLEARANCE));
-        let ends = gaps.iter().map(|y| y - CLEARANCE).chain([bottom]);
-        let parts = starts.zip(ends).filter(|(start, end)| start < end);
-        parts.map(|(start, end)| Shape::line(point(top.x, start), point(top.x, end), pen)).collect()
+        let labels = self.taken.iter().map(|rect| Rect { size: rect.size.plus(point(-2.0, 2.0 * CLEARANCE)), ..*rect });
+        let is_met = |rect: &Rect| (rect.middle.x - top.x).abs() < rect.size.x / 2.0 - 1.0;
+        let mut gaps: Vec<Rect> = labels.chain(self.bars.iter().copied()).filter(is_met).collect();
+        gaps.sort_by(|a, b| a.corner().y.total_cmp(&b.corner().y));
+        let (mut parts, mut start) = (Vec::new(), top.y);
+        for (end, next) in gaps.iter().map(|gap| (gap.corner().y, gap.at(0.0, 1.0).y)).chain([(bottom, bottom)]) {
+            // A speck between two labels would look like a part of them.
+            if start + CLEARANCE < end.min(bottom) {
+                parts.push(Shape::line(point(top.x, start), point(top.x, end.min(bottom)), pen));
+            }
+            start = start.max(next);
+        }
+        parts
     }
 
     /// Adds a label if its place is free. A `ground` hides the lines behind it.
@@ -80,7 +94,7 @@ impl Labels {
 
     /// Joins a label to what it names.
     pub fn tie(&mut self, from: Point, to: Point, ink: Colour) {
-        self.shapes.push(Shape::line(from, to.toward(from, 0.3), Pen::solid(ink, 2.0)));
+        self.shapes.push(Shape::line(from, to.toward(from, 0.3), Pen::solid(ink, 1.25)));
     }
 
     /// They are painted last, over all lines.

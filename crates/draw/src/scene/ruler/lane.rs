@@ -1,5 +1,5 @@
-//! Lays out one lane of a ruler. Its first track has the clock with its wait, and the bars. Its second has the requests, or
-//! else the plain bars and those that would hide a clock. Curves take both.
+//! Lays out one lane of a ruler. Its last track has the requests, or else the bars. A track above that has the clock with its
+//! wait, and the bars beside requests. Curves take both.
 
 use super::labels::{Labels, PADDING};
 use super::scale::TimeScale;
@@ -12,30 +12,28 @@ use crate::surface::Align;
 use netsplit_analysis::picture::tone;
 use netsplit_protocols::picture::{Emphasis, Gauge, Interval, Lane, Ruler};
 use netsplit_sim::card::{Item, Words, text, words};
-use netsplit_sim::{Time, told};
+use netsplit_sim::{Span, Time, told};
 
 /// The height of a bar where there is room, in pixels.
-const BAR: f64 = 34.0;
+const BAR: f64 = 28.0;
+/// The radius of its corners.
+const CORNER: f64 = 2.0;
+/// The room above and below a curve, for a line of words.
+const MARGIN: f64 = 20.0;
 /// The distance between a label and the edge of its box.
 const INSET: f64 = PADDING + 3.0;
 /// A note keeps so much room for a figure, so that it does not wrap anew whenever the figure grows.
 const FIGURE: f64 = 52.0;
 /// The diameter of a tick.
 const TICK: f64 = 9.0;
-/// The height of a verdict where there is room.
-const VERDICT: f64 = 72.0;
 /// The tones of clocks and curves, and of what is wrong.
 const BLUE: usize = 2;
 const RED: usize = 7;
 
 /// How many tracks a lane has. That must not change during a run.
 pub(super) fn tracks(ruler: &Ruler, lane: &Lane) -> f64 {
-    if ruler.gauge == Some(Gauge::Offset) || lane.arrivals.is_some() || lane.doubt.is_some() || lane.requests.is_some()
-    {
-        2.0
-    } else {
-        1.0
-    }
+    let has_curve = ruler.gauge == Some(Gauge::Offset) || (ruler.gauge.is_some() && lane.arrivals.is_some());
+    if has_curve || lane.doubt.is_some() || lane.requests.is_some() { 2.0 } else { 1.0 }
 }
 
 pub(super) struct LaneLayout<'a> {
@@ -48,59 +46,79 @@ pub(super) struct LaneLayout<'a> {
 
 impl LaneLayout<'_> {
     pub fn add(&self, labels: &mut Labels, shapes: &mut Vec<Shape>) {
-        let (lane, first) = (self.lane, self.track(0));
-        let outages: Vec<_> = self.spans(&lane.outages, self.rect.grown(-1.0)).collect();
+        let lane = self.lane;
+        let outages: Vec<_> = self.spans(&lane.outages, self.outage_rect()).collect();
         shapes.extend(outages.iter().map(|(_, rect)| Shape::filled(*rect, 0.0, Colour::Well)));
-        let y = self.baseline();
-        shapes.push(self.level_line(y, Pen::solid(Colour::Line, 1.0)));
+        shapes.push(self.level_line(self.baseline(), Pen::solid(Colour::Line, 1.0)));
         self.add_curves(shapes);
         self.add_clock(labels, shapes);
         self.add_wait(labels, shapes);
         if self.role().is_none() {
             self.add_note(labels);
         }
-        let is_tall = self.ruler.gauge.is_some() && lane.arrivals.is_some();
-        let is_second_free = self.ruler.gauge.is_none() && lane.requests.is_none() && tracks(self.ruler, lane) > 1.0;
-        let (lower, upper): (Vec<_>, Vec<_>) = lane
-            .bars
-            .iter()
-            .cloned()
-            .partition(|bar| is_second_free && (bar.emphasis == Emphasis::Plain || lane.doubt.is_some()));
-        if is_second_free && lane.arrivals.is_some() {
-            self.add_verdicts(&upper, labels, shapes);
+        if self.has_curve() {
+            self.add_bars(&lane.bars, self.gauge_rect(), labels, shapes);
+            self.add_ticks(labels, shapes);
+        } else if let Some(requests) = &lane.requests {
+            self.add_bars(&lane.bars, self.track(0), labels, shapes);
+            self.add_bars(requests, self.track(1), labels, shapes);
         } else {
-            self.add_bars(&upper, if is_tall { self.gauge_rect() } else { first }, labels, shapes);
-        }
-        self.add_bars(&lower, self.track(1), labels, shapes);
-        self.add_bars(lane.requests.as_deref().unwrap_or_default(), self.track(1), labels, shapes);
-        for x in lane.ticks.iter().filter(|_| self.ruler.gauge.is_some()).map(|time| self.scale.x(*time)) {
-            let size = point(1.0, 1.0).times(TICK.min(self.rect.size.y / 8.0));
-            shapes.push(Shape::filled(Rect { middle: point(x, y), size }, TICK, Colour::Text));
-        }
-        if is_tall && let Some(last) = lane.ticks.last() {
-            self.add_footnote(words("last heartbeat", "最近的心跳"), self.scale.x(*last), Colour::Text, labels);
+            let is_verdict = |bar: &Interval| lane.arrivals.is_some() && bar.emphasis != Emphasis::Plain;
+            let (verdicts, bars): (Vec<_>, Vec<_>) = lane.bars.iter().cloned().partition(is_verdict);
+            self.add_bars(&bars, self.track(1), labels, shapes);
+            for verdict in verdicts.iter().rev().filter(|it| self.scale.shows(it.from)) {
+                self.add_verdict(verdict, labels);
+            }
         }
         for (outage, rect) in outages {
-            let phrase = self.setting.phrase(&outage.label, f64::INFINITY);
-            let width = rect.size.x.min(phrase.width + 2.0 * INSET + 1.0);
-            let mut places = [0.0, rect.size.x - width].into_iter().flat_map(|shift| {
-                let best = if is_tall { rect.corner().y + HEIGHT / 2.0 } else { self.track(1).middle.y };
-                let heights = [best, first.middle.y, rect.middle.y];
-                heights
-                    .map(|y| Rect { middle: point(rect.corner().x + shift + width / 2.0, y), size: point(width, 0.0) })
-            });
-            places.any(|place| self.inside(&phrase, place, Colour::Well, labels));
+            self.add_outage_label(outage, rect, labels);
         }
-        if is_tall && self.rect.size.y >= 2.0 * HEIGHT {
-            let (word, at) = (
-                self.setting.lang.of(words("timeout", "超时")),
-                self.gauge_rect().at(1.0, 0.0).minus(point(PADDING, 0.0)),
-            );
-            labels.place(
-                Shape::text(word.to_owned(), at, Align::End, Font::SmallStrong, Colour::Text),
-                Some(Colour::Surface),
-            );
+    }
+
+    fn has_curve(&self) -> bool {
+        self.ruler.gauge.is_some() && self.lane.arrivals.is_some()
+    }
+
+    /// An outage lies behind the bars, and has room for its word above them.
+    fn outage_rect(&self) -> Rect {
+        let (lane, track) = (self.rect.grown(-1.0), self.track(1));
+        if self.has_curve() {
+            return lane;
         }
+        let (top, bottom) = (track.corner().minus(point(0.0, MARGIN - 1.0)), track.at(1.0, 1.0).plus(point(0.0, 4.0)));
+        Rect::between(top.max(lane.corner()), bottom.min(lane.at(1.0, 1.0)))
+    }
+
+    fn add_outage_label(&self, outage: &Interval, rect: Rect, labels: &mut Labels) {
+        let word = self.setting.lang.pick(text(&outage.label, self.setting.names));
+        let top = rect.corner().y + MARGIN / 2.0 - 1.0;
+        let (left, right) = (rect.corner().x + PADDING + 1.0, rect.at(1.0, 0.0).x - PADDING - 1.0);
+        let label = |x, align| Shape::text(word.clone(), point(x, top), align, Font::SmallStrong, Colour::Text);
+        if self.holds_labels() {
+            let before = label(rect.corner().x - PADDING, Align::End);
+            labels.place_any(&[label(left, Align::Start), label(right, Align::End), before], None);
+        }
+    }
+
+    fn add_ticks(&self, labels: &mut Labels, shapes: &mut Vec<Shape>) {
+        let mut places = self.lane.ticks.iter().filter(|time| self.scale.shows(**time)).map(|time| self.scale.x(*time));
+        shapes.extend(places.clone().map(|x| Shape::filled(self.tick(x), TICK, Colour::Text)));
+        if let Some(first) = places.next() {
+            self.add_footnote(words("heartbeat", "心跳"), first, Colour::Muted, labels);
+        }
+    }
+
+    /// The box of a tick.
+    pub fn tick(&self, x: f64) -> Rect {
+        Rect { middle: point(x, self.baseline()), size: point(1.0, 1.0).times(TICK.min(self.rect.size.y / 8.0)) }
+    }
+
+    /// The box of a moment: as high as the bar that is there, or else a point of the baseline. Arrows end at its edge.
+    pub fn moment(&self, time: Time) -> Rect {
+        let bars = self.lane.requests.as_ref().unwrap_or(&self.lane.bars);
+        let is_in_bar = !self.has_curve() && bars.iter().any(|bar| (bar.from..=bar.until).contains(&time));
+        let height = if is_in_bar { self.track(1).size.y } else { 0.0 };
+        Rect { middle: point(self.scale.x(time), self.baseline()), size: point(0.0, height) }
     }
 
     /// A note that measures nothing says what the node is.
@@ -111,22 +129,34 @@ impl LaneLayout<'_> {
         }
     }
 
-    /// Writes a word below the baseline, if the lane has room there.
+    /// Writes a word below the baseline, if the lane has room there. Once in a lane explains all its like.
     pub fn add_footnote(&self, word: Words, x: f64, ink: Colour, labels: &mut Labels) {
-        // Below the last lane is the axis.
-        let at = point(x, (self.baseline() + 14.0).min(self.rect.at(0.0, 1.0).y - 8.0));
-        if at.y >= self.baseline() + 10.0 {
-            let label = Shape::text(self.setting.lang.of(word).to_owned(), at, Align::Start, Font::SmallStrong, ink);
-            labels.place_near(&label, x, None);
+        let (word, y) = (self.setting.lang.of(word), (self.baseline() + 14.0).min(self.rect.at(0.0, 1.0).y - 6.0));
+        // At an end of the scale, it moves inward.
+        let half = Font::Small.width(word) / 2.0 + PADDING;
+        let x = x.max(self.rect.corner().x + half).min(self.rect.at(1.0, 0.0).x - half);
+        if y >= self.baseline() + 10.0 && !labels.has_word(word, y) {
+            labels.place(Shape::text(word.to_owned(), point(x, y), Align::Middle, Font::Small, ink), None);
         }
     }
 
     /// The note stands to the right of now, in as many lines as fit. It goes to the left only if its first item does not fit.
+    /// Beside a curve, a group at its end names the limit.
     fn add_note(&self, labels: &mut Labels) {
-        let now = Rect { middle: point(self.scale.x(self.ruler.now), self.rect.middle.y), size: point(4.0, 0.0) };
+        // Among curves, the note of a lane without one is about the whole picture.
+        let is_heading = self.ruler.gauge.is_some() && !self.has_curve();
+        let x = if is_heading { self.rect.corner().x } else { self.scale.x(self.ruler.now) };
+        let now = Rect { middle: point(x, self.rect.middle.y), size: point(4.0, 0.0) };
+        let mut note = &self.lane.note[..];
+        if let [rest @ .., limit @ Item::Group(_)] = note
+            && self.has_curve()
+        {
+            note = rest;
+            self.add_limit(limit, labels);
+        }
         let room = self.rect.at(1.0, 0.0).x - now.at(1.0, 0.0).x - INSET - PADDING;
         let mut lines: Vec<Phrase> = Vec::new();
-        for item in self.lane.note.chunks(1).map(|item| self.setting.phrase(item, f64::INFINITY)) {
+        for item in note.chunks(1).map(|item| self.setting.phrase(item, f64::INFINITY)) {
             match lines.last_mut() {
                 Some(line) if line.width + INSET + item.width.max(FIGURE) <= room => line.append(item),
                 Some(_) if item.width > room => break,
@@ -136,7 +166,16 @@ impl LaneLayout<'_> {
         lines.truncate((self.rect.size.y / HEIGHT).max(1.0) as usize);
         for (nth, line) in lines.iter().enumerate() {
             let shift = HEIGHT * (nth as f64 - (lines.len() - 1) as f64 / 2.0);
-            self.beside(line, Rect { middle: now.middle.plus(point(0.0, shift)), ..now }, &[], Colour::Surface, labels);
+            self.beside(line, Rect { middle: now.middle.plus(point(0.0, shift)), ..now }, &[], labels);
+        }
+    }
+
+    /// Names the line that a curve rises to, at its right end.
+    fn add_limit(&self, limit: &Item, labels: &mut Labels) {
+        let phrase = self.setting.phrase(limit.parts(), f64::INFINITY);
+        let at = self.gauge_rect().at(1.0, 0.0).minus(point(PADDING, 0.0));
+        if self.rect.size.y >= 2.0 * HEIGHT {
+            labels.place(Shape::phrase(phrase, at, Align::End), Some(Colour::Surface));
         }
     }
 
@@ -149,7 +188,8 @@ impl LaneLayout<'_> {
     }
 
     fn gauge_rect(&self) -> Rect {
-        Rect { size: point(self.rect.size.x, self.rect.size.y * 0.7), ..self.rect }
+        let height = (self.rect.size.y - 2.0 * MARGIN).max(0.6 * self.rect.size.y);
+        Rect { size: point(self.rect.size.x, height), ..self.rect }
     }
     pub fn baseline(&self) -> f64 {
         match self.ruler.gauge {
@@ -167,7 +207,7 @@ impl LaneLayout<'_> {
     }
 
     fn add_curves(&self, shapes: &mut Vec<Shape>) {
-        if self.ruler.gauge.is_none() || self.lane.arrivals.is_none() {
+        if !self.has_curve() {
             return;
         }
         let (base, limit) = (self.baseline(), self.gauge_rect().corner().y);
@@ -186,30 +226,18 @@ impl LaneLayout<'_> {
         }
     }
 
-    /// The latest warning or alarm of a lane that receives arrows, with its box and font. It is large, however short it lasts.
-    pub fn verdict(&self) -> Option<(&Interval, Rect, Font)> {
-        let bottom = self.track(1).at(1.0, 0.0).minus(point(0.0, 4.0));
-        let track = Rect::between(self.rect.corner().max(point(0.0, bottom.y - VERDICT)), bottom);
-        let (bar, span) =
-            self.spans(&self.lane.bars, track).filter(|(bar, _)| bar.emphasis != Emphasis::Plain).last()?;
-        let words = self.setting.lang.pick(text(&bar.label, self.setting.names));
-        let is_roomy = Font::Large.width(&words) < track.size.x / 3.0 && track.size.y >= BAR;
-        let (font, padding) = if is_roomy { (Font::Large, 60.0) } else { (Font::Name, 2.0 * INSET) };
-        let size = point(font.width(&words) + padding, track.size.y);
-        let left = span.corner().x.min(bottom.x - size.x).max(track.corner().x);
-        Some((bar, Rect::from_corner(point(left, track.corner().y), size), font))
-    }
-
-    /// Earlier verdicts have no words.
-    fn add_verdicts(&self, bars: &[Interval], labels: &mut Labels, shapes: &mut Vec<Shape>) {
-        let Some((latest, rect, font)) = self.verdict() else { return };
-        for (bar, span) in self.spans(bars, self.track(0)).filter(|(bar, _)| *bar != latest) {
-            shapes.push(Shape::filled(span, 2.0, self.colours(bar).0));
-        }
-        let (fill, words) = (self.colours(latest).0, self.setting.lang.pick(text(&latest.label, self.setting.names)));
-        shapes.push(Shape::Box { rect, corner: 6.0, fill: Some(fill), pen: Some(Pen::solid(fill, 2.5)) });
+    /// A warning or an alarm of a lane that receives arrows is its answer to one. It stands at that arrow's head.
+    fn add_verdict(&self, verdict: &Interval, labels: &mut Labels) {
+        let words = text(&verdict.label, self.setting.names);
+        let item = if verdict.emphasis == Emphasis::Alarm { Item::No(words) } else { Item::Refusal(words) };
+        let (phrase, x) = (self.setting.phrase(&[item], f64::INFINITY), self.scale.x(verdict.from));
+        let away = (self.track(1).size.y + HEIGHT) / 2.0 + 3.0;
+        let places = [-away, away].map(|dy| self.baseline() + dy).into_iter().flat_map(|y| {
+            let sides = [(x + 2.0 * INSET, Align::Start), (x - 2.0 * INSET, Align::End)];
+            sides.map(|(x, align)| Shape::phrase(phrase.clone(), point(x, y), align))
+        });
         if self.holds_labels() {
-            labels.place(Shape::text(words, rect.middle, Align::Middle, font, fill.text()), None);
+            labels.place_any(&Vec::from_iter(places), Some(Colour::Surface));
         }
     }
 
@@ -219,8 +247,14 @@ impl LaneLayout<'_> {
         let is_wrong = earliest < latest && !(earliest..=latest).contains(&(self.ruler.now.0 as i64));
         let ink = Colour::Tone(if is_wrong { RED } else { BLUE });
         let rect = stretch(self.track(0), self.scale.x_of_nanos(earliest as f64), self.scale.x_of_nanos(latest as f64));
-        let whisker = [((0.0, 0.5), (1.0, 0.5)), ((0.0, 0.3), (0.0, 0.7)), ((1.0, 0.3), (1.0, 0.7))];
-        shapes.extend(whisker.map(|(a, b)| Shape::line(rect.at(a.0, a.1), rect.at(b.0, b.1), Pen::solid(ink, 3.0))));
+        let pen = Pen::solid(ink, 3.0);
+        shapes.push(Shape::line(rect.at(0.0, 0.5), rect.at(1.0, 0.5), pen));
+        for (side, time) in [(0.0, earliest), (1.0, latest)] {
+            // Where the scale cuts it off, it has no end.
+            if (0.0..=1.0).contains(&self.scale.share(time as f64)) {
+                shapes.push(Shape::line(rect.at(side, 0.3), rect.at(side, 0.7), pen));
+            }
+        }
         if !self.holds_labels() {
             return;
         }
@@ -249,9 +283,12 @@ impl LaneLayout<'_> {
                 write(told!("{time}", "{time}"), side, Font::Small);
             }
         }
-        if self.rect.size.y >= 2.5 * BAR {
-            let above = (rect.at(0.5, 0.0).minus(point(0.0, 2.0)), Align::Middle);
-            write(told!([name], "{name}, ± {doubt} ms", "{name}，± {doubt} ms"), above, Font::Name);
+        if self.rect.size.y >= 2.75 * BAR {
+            let name = self.setting.lang.pick(told!([name], "{name}, ± {doubt} ms", "{name}，± {doubt} ms"));
+            let above = |share: f64| {
+                Shape::text(name.clone(), rect.at(share, 0.0).minus(point(0.0, 2.0)), Align::Middle, Font::Name, ink)
+            };
+            labels.place_any(&[0.5, 0.3, 0.7, 0.1, 0.9].map(above), Some(Colour::Surface));
         }
     }
 
@@ -265,10 +302,9 @@ impl LaneLayout<'_> {
         let left = left.0.div_ceil(1_000_000);
         let text = self.setting.lang.pick(told!("{left} ms left to wait", "还要等 {left} ms"));
         let below = (self.track(1).at(1.0, 0.5).minus(point(INSET, 0.0)), Align::End);
-        let label =
-            |(at, align)| (Shape::text(text.clone(), at, align, Font::SmallStrong, Colour::Warning), Colour::Surface);
+        let label = |(at, align)| Shape::text(text.clone(), at, align, Font::SmallStrong, Colour::Warning);
         if self.holds_labels() {
-            labels.place_any(&[sides(rect)[1], below].map(label));
+            labels.place_any(&[sides(rect)[1], below].map(label), Some(Colour::Surface));
         }
     }
 
@@ -276,39 +312,48 @@ impl LaneLayout<'_> {
     fn spans<'b>(&self, all: &'b [Interval], track: Rect) -> impl Iterator<Item = (&'b Interval, Rect)> {
         let (scale, now) = (self.scale, self.ruler.now);
         let end = move |it: &Interval| if it.until == Time::NEVER { now.max(it.from) } else { it.until };
-        let seen =
-            all.iter().filter(move |it| scale.share(end(it).0 as f64) >= 0.0 && scale.share(it.from.0 as f64) <= 1.0);
+        let has_left = move |it: &Interval| it.from < end(it) && scale.share(end(it).0 as f64) <= 0.0;
+        let is_outside =
+            move |it: &Interval| scale.share(end(it).0 as f64) < 0.0 || scale.share(it.from.0 as f64) > 1.0;
+        let seen = all.iter().filter(move |it| !has_left(it) && !is_outside(it));
         seen.map(move |it| (it, stretch(track, scale.x(it.from), scale.x(end(it)))))
     }
 
     fn add_bars(&self, bars: &[Interval], track: Rect, labels: &mut Labels, shapes: &mut Vec<Shape>) {
-        let spans: Vec<_> = self.spans(bars, track).collect();
-        let (rects, now): (Vec<Rect>, f64) =
-            (spans.iter().map(|(_, rect)| *rect).collect(), self.scale.x(self.ruler.now));
+        let (instants, spans): (Vec<_>, Vec<_>) = self.spans(bars, track).partition(|(bar, _)| is_instant(bar));
+        let rects: Vec<Rect> = spans.iter().map(|(_, rect)| *rect).collect();
         for (bar, rect) in &spans {
-            let (ink, fill) = self.colours(bar);
-            let (left, right) = (rect.corner().x, rect.at(1.0, 0.0).x);
-            if bar.until > self.ruler.now && bar.until != Time::NEVER {
-                shapes.push(Shape::Box {
-                    rect: *rect,
-                    corner: 5.0,
-                    fill: Some(fill),
-                    pen: Some(Pen::dashed(ink, 1.25)),
-                });
-            }
-            if bar.from <= self.ruler.now {
-                let rect = stretch(*rect, left, right.min(now));
-                let pen = Some(if self.is_faded(bar) { Pen::solid(Colour::Line, 1.0) } else { Pen::solid(ink, 1.5) });
-                shapes.push(Shape::Box { rect, corner: 5.0, fill: Some(fill), pen });
-            }
+            self.add_box(bar, *rect, shapes);
+            labels.hide_lines_behind(*rect);
         }
         // The latest come first, and so get the room.
         for (bar, rect) in spans.iter().rev() {
             if self.is_faded(bar) {
-                self.add_faded_label(bar, *rect, labels);
+                self.add_faded_label(bar, *rect, &rects, labels);
             } else {
                 self.add_label(bar, *rect, &rects, labels);
             }
+        }
+        for (instant, rect) in instants {
+            let phrase = self.setting.phrase(&[Item::Note(text(&instant.label, self.setting.names))], f64::INFINITY);
+            shapes.push(Shape::line(rect.at(0.5, 0.0), rect.at(0.5, 1.0), Pen::solid(Colour::Muted, 2.0)));
+            self.beside(&phrase, rect, &rects, labels);
+        }
+    }
+
+    /// The edge of a bar is dashed after now, and that of a request until it has its answer.
+    /// No edge runs across it at now, because that would cut its words.
+    fn add_box(&self, bar: &Interval, rect: Rect, shapes: &mut Vec<Shape>) {
+        let (ink, fill) = self.colours(bar);
+        let solid = if self.is_faded(bar) { Pen::solid(Colour::StrongLine, 0.75) } else { Pen::solid(ink, 1.5) };
+        let goes_on = bar.until > self.ruler.now && bar.until != Time::NEVER;
+        let is_unanswered = bar.until == Time::NEVER && self.is_request(bar);
+        let pen = if goes_on || is_unanswered { Pen::dashed(ink, 1.25) } else { solid };
+        shapes.push(Shape::Box { rect, corner: CORNER, fill: Some(fill), pen: Some(pen) });
+        if goes_on && bar.from <= self.ruler.now {
+            let past = stretch(rect, rect.corner().x, self.scale.x(self.ruler.now));
+            let points = vec![past.at(1.0, 0.0), past.at(0.0, 0.0), past.at(0.0, 1.0), past.at(1.0, 1.0)];
+            shapes.push(Shape::Path { points, fill: None, pen: Some(solid) });
         }
     }
 
@@ -316,32 +361,34 @@ impl LaneLayout<'_> {
         self.lane.requests.as_ref().is_some_and(|all| all.contains(bar))
     }
 
-    /// A plain bar fades once it is over and another has begun. So does a request.
+    /// A plain bar fades once it is over. A request does only when another has begun, because its answer is news.
     fn is_faded(&self, bar: &Interval) -> bool {
-        let is_request = self.is_request(bar);
-        let is_later = |other: &Interval| {
-            (is_request || other.emphasis == Emphasis::Plain)
-                && other != bar
-                && (bar.until..=self.ruler.now).contains(&other.from)
-        };
-        let has_later = |lane: &Lane| {
-            if is_request { lane.requests.iter().flatten().any(is_later) } else { lane.bars.iter().any(is_later) }
-        };
-        bar.emphasis == Emphasis::Plain && self.ruler.lanes.iter().any(has_later)
+        let is_over = bar.emphasis == Emphasis::Plain && bar.until <= self.ruler.now;
+        let mut requests = self.ruler.lanes.iter().flat_map(|lane| lane.requests.iter().flatten());
+        let is_later = |other: &Interval| other != bar && (bar.until..=self.ruler.now).contains(&other.from);
+        is_over && (!self.is_request(bar) || requests.any(is_later))
     }
 
-    /// In grey words, and only inside. A request keeps only its name.
-    fn add_faded_label(&self, bar: &Interval, rect: Rect, labels: &mut Labels) {
-        let items = if self.is_request(bar) { bar.label.get(..1).unwrap_or_default() } else { &bar.label[..] };
-        for skipped in 0..items.len() {
-            let phrase = self.setting.phrase(&[Item::Note(text(&items[skipped..], self.setting.names))], f64::INFINITY);
-            if self.inside(&phrase, rect, self.colours(bar).1, labels) {
+    /// In grey words, and never to the right, where they would seem to go on. A request keeps at least its name.
+    fn add_faded_label(&self, bar: &Interval, rect: Rect, others: &[Rect], labels: &mut Labels) {
+        let grey = |items: &[Item]| self.setting.phrase(&[Item::Note(text(items, self.setting.names))], f64::INFINITY);
+        let whole = grey(&bar.label);
+        if self.inside(&whole, rect, labels) {
+            return;
+        }
+        let [_, left] = sides(rect);
+        if self.at_side(&whole, left, others, labels) {
+            return labels.tie(rect.edge_toward(left.0), left.0, Colour::StrongLine);
+        }
+        for shorter in 1..bar.label.len() {
+            let items = if self.is_request(bar) { &bar.label[..1] } else { &bar.label[shorter..] };
+            if self.inside(&grey(items), rect, labels) {
                 return;
             }
         }
     }
 
-    /// A label beside its bar could be taken for another's. So a shorter one inside comes first, and one beside it is tied to it.
+    /// A label beside its bar is tied to it, and has no fill, which would seem to make the bar longer.
     fn add_label(&self, bar: &Interval, rect: Rect, others: &[Rect], labels: &mut Labels) {
         if let [rest @ .., Item::Note(words)] = &bar.label[..]
             && bar.emphasis != Emphasis::Plain
@@ -354,47 +401,49 @@ impl LaneLayout<'_> {
             let parts: Vec<Item> = bar.label[skipped..].iter().flat_map(Item::parts).cloned().collect();
             self.setting.phrase(&parts, f64::INFINITY)
         };
-        let (phrases, (ink, fill)): (Vec<Phrase>, _) = ((0..bar.label.len()).map(without).collect(), self.colours(bar));
-        let preferred = if phrases.len() > 2 || bar.emphasis == Emphasis::Alarm { 2 } else { 1 };
-        if phrases.iter().take(preferred).any(|phrase| self.inside(phrase, rect, fill, labels)) {
+        let phrases: Vec<Phrase> = (0..bar.label.len()).map(without).collect();
+        // The last item of a warning or an alarm says enough.
+        let preferred = if bar.emphasis == Emphasis::Plain { 1 } else { 2 };
+        if phrases.iter().take(preferred).any(|phrase| self.inside(phrase, rect, labels)) {
             return;
         }
         for phrase in &phrases {
-            if self.inside(phrase, rect, fill, labels) {
+            if self.inside(phrase, rect, labels) {
                 return;
             }
-            if let Some(end) = self.beside(phrase, rect, others, fill, labels) {
-                return labels.tie(rect.edge_toward(end), end, ink);
+            if self.has_curve() {
+                // Beside the bar are the curves.
+                let y = rect.corner().y - HEIGHT / 2.0 - 3.0;
+                let ends = [(rect.corner().x, Align::Start), (rect.at(1.0, 0.0).x, Align::End)];
+                if labels.place_any(&ends.map(|(x, align)| Shape::phrase(phrase.clone(), point(x, y), align)), None) {
+                    return;
+                }
+            } else if let Some(end) = self.beside(phrase, rect, others, labels) {
+                return labels.tie(rect.edge_toward(end), end, self.colours(bar).0);
             }
         }
     }
 
-    fn inside(&self, phrase: &Phrase, rect: Rect, ground: Colour, labels: &mut Labels) -> bool {
-        let [right, left] = ends(rect).map(|(at, align)| (Shape::phrase(phrase.clone(), at, align), ground));
-        self.holds_labels() && phrase.width + 2.0 * INSET <= rect.size.x && labels.place_any(&[left, right])
+    fn inside(&self, phrase: &Phrase, rect: Rect, labels: &mut Labels) -> bool {
+        let places = within(rect).map(|(at, align)| Shape::phrase(phrase.clone(), at, align));
+        self.holds_labels() && phrase.width + 2.0 * INSET <= rect.size.x && labels.place_any(&places, None)
     }
 
-    /// Puts a label to the right or the left of a box, where it covers none of the `others`. That of a box in the past stays
-    /// in the past if it can. Returns its end that is next to the box.
-    fn beside(
-        &self,
-        phrase: &Phrase,
-        rect: Rect,
-        others: &[Rect],
-        ground: Colour,
-        labels: &mut Labels,
-    ) -> Option<Point> {
+    /// Puts a label to the right or the left of a box. That of a box in the past stays in the past if it can. Returns its end
+    /// that is next to the box.
+    fn beside(&self, phrase: &Phrase, rect: Rect, others: &[Rect], labels: &mut Labels) -> Option<Point> {
         let (mut sides, gap) = (sides(rect), self.scale.x(self.ruler.now) - rect.at(1.0, 0.0).x);
-        // Arrows arrive from the left.
-        let is_target = self.ruler.gauge.is_none() && self.lane.arrivals.is_some();
-        if (INSET..phrase.width + INSET).contains(&gap) && !is_target {
+        if (INSET..phrase.width + INSET).contains(&gap) {
             sides.reverse();
         }
-        sides.into_iter().find_map(|(at, align)| {
-            let label = Shape::phrase(phrase.clone(), at, align);
-            let is_free = label.label_rect().is_some_and(|it| others.iter().all(|other| !other.overlaps(it)));
-            (self.holds_labels() && is_free && labels.place(label, Some(ground))).then_some(at)
-        })
+        sides.into_iter().find(|side| self.at_side(phrase, *side, others, labels)).map(|(at, _)| at)
+    }
+
+    /// Puts a label there, unless it would cover one of the `others`.
+    fn at_side(&self, phrase: &Phrase, (at, align): (Point, Align), others: &[Rect], labels: &mut Labels) -> bool {
+        let label = Shape::phrase(phrase.clone(), at, align);
+        let is_free = label.label_rect().is_some_and(|it| others.iter().all(|other| !other.overlaps(it.grown(2.0))));
+        self.holds_labels() && is_free && labels.place(label, Some(Colour::Surface))
     }
 
     /// The edge and the fill of a bar. A request has no colour of its own.
@@ -425,10 +474,19 @@ fn sides(rect: Rect) -> [(Point, Align); 2] {
     [(rect.at(1.0, 0.5).plus(gap), Align::Start), (rect.at(0.0, 0.5).minus(gap), Align::End)]
 }
 
-/// Where a label stands inside a box: at its right end, and at its left.
-fn ends(rect: Rect) -> [(Point, Align); 2] {
+/// Where a label stands inside a box: at its left end, in its middle, and at its right end.
+fn within(rect: Rect) -> [(Point, Align); 3] {
     let gap = point(INSET, 0.0);
-    [(rect.at(1.0, 0.5).minus(gap), Align::End), (rect.at(0.0, 0.5).plus(gap), Align::Start)]
+    [
+        (rect.at(0.0, 0.5).plus(gap), Align::Start),
+        (rect.middle, Align::Middle),
+        (rect.at(1.0, 0.5).minus(gap), Align::End),
+    ]
+}
+
+/// Whether it marks a moment, such as the end of a lease.
+fn is_instant(bar: &Interval) -> bool {
+    bar.until.since(bar.from) == Span(1)
 }
 
 /// The part of a line, whose points go from left to right, between two places.

@@ -24,9 +24,14 @@ const LINE: f64 = HEIGHT + 2.0;
 /// The height of a line of the legend.
 const LEGEND_LINE: f64 = 16.0;
 /// The height of a track where there is room. A lane has one or two.
-const TRACK: f64 = 80.0;
+const TRACK: f64 = 96.0;
+/// The room between the last lane and the axis.
+const FOOT: f64 = 6.0;
 /// The distance between the nodes and the scale.
-const GAP: f64 = 10.0;
+const GAP: f64 = 12.0;
+/// The room for a role below its node, and the least height of a node that gives way to it.
+const ROLE: f64 = 18.0;
+const SMALL_SEAT: f64 = 36.0;
 
 pub(super) fn lay_out(ruler: &Ruler, room: Rect, setting: &Setting, scene: &mut Scene) {
     let mut lanes: Vec<&Lane> = ruler.lanes.iter().filter(|lane| setting.shows(lane.node)).collect();
@@ -42,20 +47,22 @@ pub(super) fn lay_out(ruler: &Ruler, room: Rect, setting: &Setting, scene: &mut 
     let has_stamps = !ruler.stamps.is_empty() || lanes.iter().any(|lane| lane.doubt.is_some());
     let head =
         LINE * if has_stamps { ((room.size.y - LINE * (tracks + 1.0)) / LINE).floor().clamp(1.0, 2.0) } else { 0.0 };
-    let track = ((room.size.y - head - LINE) / tracks).clamp(0.0, TRACK);
-    let whole = Rect { middle: room.middle, size: point(room.size.x, head + track * tracks + LINE) };
-    let plot = Rect::from_corner(whole.corner().plus(point(left, head)), point(room.size.x - left, track * tracks));
-    let scale = TimeScale::new(ruler, plot);
+    let track = ((room.size.y - head - LINE - FOOT) / tracks).clamp(0.0, TRACK);
+    let whole = Rect { middle: room.middle, size: point(room.size.x, head + track * tracks + FOOT + LINE) };
+    let plot = Rect::from_corner(whole.corner().plus(point(left, head)), point(room.size.x - left, track * tracks + FOOT));
+    let scale = TimeScale::new(ruler, setting.past.times.as_ref(), plot);
     let stamps = ruler.stamps.iter().filter(|stamp| setting.shows(stamp.node) && scale.shows(stamp.at));
     let now = scale.x(ruler.now);
-    let mut labels = Labels::new(plot, stamps.clone().map(|it| scale.x(it.at)).chain([now]).collect());
+    let mut labels = Labels::new(plot);
 
     add_axis(ruler, &scale, setting, &mut labels, &mut scene.shapes);
     let (mut top, mut dots, mut layouts) = (plot.corner().y, Vec::new(), Vec::new());
     for lane in lanes {
         let rect =
             Rect::from_corner(point(plot.corner().x, top), point(plot.size.x, track * lane::tracks(ruler, lane)));
-        let size = point(seat, setting.seat_size(lane.node).y.min(rect.size.y * 0.92));
+        // A smaller seat leaves room for the role, and for a halo.
+        let height = (rect.size.y - ROLE - GAP).max(SMALL_SEAT).min(rect.size.y * 0.92);
+        let size = point(seat, setting.seat_size(lane.node).y.min(height));
         let layout = LaneLayout { ruler, lane, rect, scale: &scale, setting };
         let y =
             if ruler.gauge.is_some() { rect.middle.y } else { layout.baseline().min(top + rect.size.y - size.y / 2.0) };
@@ -64,34 +71,43 @@ pub(super) fn lay_out(ruler: &Ruler, room: Rect, setting: &Setting, scene: &mut 
         // A partition is in force only at this moment, so it does not divide the past.
         scene.claim(lane.node, Rect::between(point(room.corner().x, top), rect.at(0.0, 1.0)));
         if let Some(role) = layout.role()
-            && track >= size.y + LEGEND_LINE + 2.0
+            && track >= size.y + ROLE
             && setting.tag(lane.node).is_none()
         {
-            let below = middle.plus(point(0.0, (size.y + LEGEND_LINE) / 2.0 + 1.0));
+            let below = middle.plus(point(0.0, size.y / 2.0 + ROLE - 7.0));
             scene.shapes.push(Shape::text(role.to_owned(), below, Align::Middle, Font::Small, Colour::Muted));
         }
-        dots.extend(stamps.clone().filter(|it| it.node == lane.node).map(|it| (it, layout.track(0).middle.y)));
+        for stamp in stamps.clone().filter(|it| it.node == lane.node) {
+            // On a clock's track, the dot says that the stamp is read from it now.
+            let is_read = lane.range().is_some_and(|(_, latest)| latest / 1_000_000 == stamp.at.0 as i64 / 1_000_000);
+            dots.push((stamp, (is_read || lane.doubt.is_none()).then(|| layout.track(0).middle.y)));
+        }
         top += rect.size.y;
         layouts.push(layout);
     }
     if ruler.gauge == Some(Gauge::Offset) {
-        offsets::add(&layouts, &mut labels, &mut scene.shapes);
+        offsets::add(&layouts, &mut labels, scene);
     } else {
+        // Arrows would hide the curves, so among those they go from seat to seat.
+        if ruler.gauge.is_none() {
+            arrivals::add_subject(&layouts, setting, &mut labels, scene);
+        }
         for layout in &layouts {
             layout.add(&mut labels, &mut scene.shapes);
         }
         for message in &setting.past.arrivals {
             arrivals::add(message, &layouts, &mut labels, &mut scene.shapes);
         }
-        arrivals::add_subject(&layouts, setting, scene);
     }
     dots.sort_by_key(|(stamp, _)| std::cmp::Reverse(stamp.at));
-    for (stamp, y) in dots {
-        add_stamp(stamp, (y, head), &scale, setting, &mut labels, &mut scene.shapes);
+    for (nth, (stamp, dot)) in dots.iter().enumerate() {
+        // The labels of two stamps point away from each other, so that neither stands above the other's line.
+        let sides = if nth == 0 { [Align::Start, Align::End] } else { [Align::End, Align::Start] };
+        add_stamp(stamp, (*dot, head, sides), &scale, setting, &mut labels, &mut scene.shapes);
     }
-    // Bars and curves show where the present is. Only a clock's range is read against it.
-    if ruler.lanes.iter().any(|lane| lane.clock.is_some()) {
-        scene.shapes.extend(labels.line_from(point(now, plot.corner().y), Pen::dashed(Colour::Muted, 1.25)));
+    // Curves show where the present is.
+    if ruler.gauge.is_none() {
+        scene.shapes.extend(labels.line_from(point(now, plot.corner().y), Pen::dashed(Colour::StrongLine, 1.0)));
     }
     scene.shapes.extend(labels.into_shapes());
 }
@@ -131,10 +147,10 @@ fn add_axis(ruler: &Ruler, scale: &TimeScale, setting: &Setting, labels: &mut La
     }
 }
 
-/// A line through all lanes, with a dot at the height `dot` of its node, and its label in the `head` pixels above the lanes.
+/// A line through all lanes, perhaps with a dot at some height. Its label is a flag in the `head` pixels above the lanes.
 fn add_stamp(
     stamp: &Stamp,
-    (dot, head): (f64, f64),
+    (dot, head, sides): (Option<f64>, f64, [Align; 2]),
     scale: &TimeScale,
     setting: &Setting,
     labels: &mut Labels,
@@ -145,11 +161,14 @@ fn add_stamp(
     let phrase = setting.phrase(&stamp.label, plot.size.x);
     let mut lines = (0..(head / LINE).round() as usize).map(|line| plot.corner().y - LINE * (line as f64 + 0.5));
     let placed = lines.find(|y| {
-        let label = Shape::phrase(phrase.clone(), point(0.0, *y), Align::Start);
-        labels.place_near(&label, x, Some(Colour::Surface))
+        let flag = |align| {
+            let gap = if matches!(align, Align::Start) { 6.0 } else { -6.0 };
+            Shape::phrase(phrase.clone(), point(x + gap, *y), align)
+        };
+        labels.place_any(&sides.map(flag), None) || labels.place_near(&flag(Align::Start), x, None)
     });
-    let top = placed.map_or(plot.corner().y, |y| y + HEIGHT / 2.0);
-    let pen = Pen { colour, width: 2.0, is_dashed: value.is_some_and(|value| !value.settled) };
+    let top = placed.map_or(plot.corner().y, |y| y - HEIGHT / 2.0);
+    let pen = Pen { colour, width: 1.5, is_dashed: value.is_some_and(|value| !value.settled) };
     shapes.extend(labels.line_from(point(x, top), pen));
-    shapes.push(Shape::filled(Rect { middle: point(x, dot), size: point(8.0, 8.0) }, 4.0, colour));
+    shapes.extend(dot.map(|y| Shape::filled(Rect { middle: point(x, y), size: point(8.0, 8.0) }, 4.0, colour)));
 }

@@ -4,6 +4,7 @@ use crate::geometry::Rect;
 use crate::scale::round_step;
 use netsplit_protocols::picture::Ruler;
 use netsplit_sim::Time;
+use std::ops::Range;
 
 /// Marks are at least so many pixels apart, unless the scale is short.
 const APART: f64 = 140.0;
@@ -19,9 +20,14 @@ pub(super) struct TimeScale {
 }
 
 impl TimeScale {
-    pub fn new(ruler: &Ruler, plot: Rect) -> TimeScale {
+    /// It shows the `times` that a note asks for, as long as now is among them, and as far back as the ruler knows.
+    pub fn new(ruler: &Ruler, times: Option<&Range<Time>>, plot: Rect) -> TimeScale {
         let doubt = ruler.lanes.iter().filter_map(|lane| lane.doubt).max().map_or(0.0, |doubt| doubt.0 as f64);
         let start = (ruler.now.0 as f64 - ruler.past.0 as f64).max(-doubt);
+        if let Some(times) = times.filter(|times| times.contains(&ruler.now)) {
+            let first = if times.start == Time::ZERO { start } else { start.max(times.start.0 as f64) };
+            return TimeScale { plot, start: first, length: (times.end.0 as f64 - first).max(MILLISECOND) };
+        }
         TimeScale { plot, start, length: (ruler.past.0 as f64 + ruler.future.0 as f64).max(MILLISECOND) }
     }
 

@@ -27,6 +27,13 @@ pub(super) fn picture(world: &World<Lock>, latest: Option<&LatestRequest<Lock>>)
     for server in settings.servers.iter() {
         ruler.lane(*server).note = vec![Item::note(words("lock server", "锁服务器"))];
     }
+    for client in clients {
+        // A small drift is allowed for, and explains nothing in the picture.
+        let percent = 100 + world.clock(client).drift() / 10_000;
+        if percent.abs_diff(100) >= 10 {
+            ruler.lane(client).note = vec![Item::note(told!("clock at {percent}%", "时钟速度 {percent}%"))];
+        }
+    }
     if let Some(resource) = settings.resource {
         let lane = ruler.lane(resource);
         lane.note = vec![Item::note(words("resource", "资源"))];

@@ -1,6 +1,6 @@
 //! The picture of the failure detector: the heartbeats that one node hears, and each silence rising to its limit.
 
-use super::{FailureDetection, Timer};
+use super::{FailureDetection, Method, Timer};
 use netsplit_common::picture::{Emphasis, Gauge, Interval, Picture, Ruler, mention};
 use netsplit_sim::card::{Item, words};
 use netsplit_sim::{Bilingual, NodeId, Time, World, told};
@@ -25,12 +25,16 @@ pub(super) fn picture(world: &World<FailureDetection>) -> Option<Picture> {
         let Some(peer) = view.peers().get(&node) else { continue };
         let silence = clock.read(now).since(peer.arrivals.latest);
         lane.arrivals = Some((Some(node), watcher));
-        lane.note = vec![Item::note(words("silent", "静默")), Item::Span(silence)];
+        let name = match config.method {
+            Method::Timeout => words("timeout", "超时"),
+            _ => words("learned timeout", "学到的超时"),
+        };
+        let limit = Item::group([Item::note(name), Item::Span(peer.arrivals.patience(config))]);
+        lane.note = vec![Item::note(words("silent", "静默")), Item::Span(silence), limit];
         if peer.suspected {
-            let word = words("suspected", "被怀疑");
             let (label, emphasis) = match world.view(node) {
-                Some(_) => (Item::no(word), Emphasis::Alarm),
-                None => (Item::word(word), Emphasis::Warning),
+                Some(_) => (Item::no(words("suspected, but up", "被怀疑，但仍在运行")), Emphasis::Alarm),
+                None => (Item::word(words("suspected", "被怀疑")), Emphasis::Warning),
             };
             lane.bars = vec![Interval::new(now, Time::NEVER, [label]).with(emphasis)];
         } else if let Some((.., due)) = world.timers(watcher).find(|(timer, ..)| *timer == Timer::Silence(node)) {
@@ -65,7 +69,7 @@ fn caption(world: &World<FailureDetection>, watcher: NodeId) -> Bilingual {
                     "{who} 不怀疑任何节点，但 {other} 怀疑 {whom}"
                 )
             }
-            None if world.view(watcher).is_some_and(|it| it.settings().config.method != super::Method::Timeout) => {
+            None if world.view(watcher).is_some_and(|it| it.settings().config.method != Method::Timeout) => {
                 told!(
                     "{who} learns each timeout from the heartbeats, and suspects nobody",
                     "{who} 根据心跳学习各个超时时间，不怀疑任何节点"

@@ -41,6 +41,11 @@ pub(super) fn picture(world: &World<DeviceCoordinator>, message: &dyn Fn(EventId
                 }
                 _ => level(world, node),
             });
+            if standing == Standing::Skipped
+                && let Some(last) = text(&entries, entries.end() - 1)
+            {
+                station.note.push(Item::refusal(told!("skips {last}", "跳过 {last}")));
+            }
             // What it has yet to execute is dashed.
             for index in entries.end()..wanted.end() {
                 entries.items.push(match wanted.get(index) {
