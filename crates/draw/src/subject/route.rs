@@ -18,6 +18,8 @@ const APART: f64 = 3.0;
 const LOST_AT: f64 = 0.62;
 /// ...and one to a node that is down gets this near to it.
 const BEFORE_RECEIVER: f64 = 12.0;
+/// The least way of one that a break stops.
+const SHORTEST_LOST: f64 = 22.0;
 
 /// The lane of a message, up to its head or its cross.
 pub(super) fn lane(way: Way, message: &Message, backdrop: &dyn Backdrop, placer: &Placer) -> Lane {
@@ -31,11 +33,14 @@ pub(super) fn lane(way: Way, message: &Message, backdrop: &dyn Backdrop, placer:
     if message.row.fate == Fate::NobodyThere {
         return whole.until((1.0 - BEFORE_RECEIVER / whole.length()).max(LOST_AT));
     }
-    // A cross on a word would hide it.
-    let shares = [LOST_AT, 0.5, 0.72, 0.4, 0.82, 0.3];
-    let free = || shares.into_iter().find(|share| placer.has_room_for_tip(whole.at(*share)));
-    let barrier = backdrop.barrier(whole).filter(|share| *share > 0.2 && placer.has_room_for_tip(whole.at(*share)));
-    whole.until(barrier.or_else(free).unwrap_or(LOST_AT))
+    // A cross on a word would hide it, and one beyond a partition's break would be untrue.
+    let stop = backdrop.barrier(whole).map(|share| share.max(SHORTEST_LOST / whole.length()).min(1.0));
+    let shares = match stop {
+        Some(stop) => [1.0, 0.9, 0.8, 0.7, 0.6, 0.5].map(|part| part * stop),
+        None => [LOST_AT, 0.5, 0.72, 0.4, 0.82, 0.3],
+    };
+    let free = shares.into_iter().find(|share| placer.has_room_for_tip(whole.at(*share)));
+    whole.until(free.unwrap_or(shares[0]))
 }
 
 fn cheapest(from: Rect, to: Rect, placer: &Placer) -> Lane {

@@ -136,6 +136,11 @@ fn phrase(mut fields: Vec<(&str, &Value)>) -> Vec<Item> {
             Value::Number(_) | Value::Bool(_) | Value::Node(_) | Value::Request(..) if name != "value" => {
                 named.push(Item::group(std::iter::once(Item::Note(same(name))).chain(items(name, value))));
             }
+            // Without its name, a list of nodes would say nothing.
+            Value::List(_) if matches!(nth(value, 0), Value::Node(_)) => {
+                let nodes = items(name, value).take(card::MOST_VALUES);
+                named.push(Item::group(std::iter::once(Item::Note(same(name))).chain(nodes)));
+            }
             _ => data.extend(items(name, value).take(card::MOST_VALUES)),
         }
     }

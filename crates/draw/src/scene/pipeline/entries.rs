@@ -53,7 +53,9 @@ impl Layout<'_> {
             let entries = self.station(*node).and_then(|station| station.entries.as_ref());
             if entries.is_some() && has_headings {
                 track.middle.y += LINE / 2.0 - 1.0;
-                self.heading(*node, track.at(0.0, 0.0).minus(point(0.0, LINE / 2.0)), track.size.x);
+                // Above the first entry, it is clear of a tag above the node.
+                let inset = if self.is_wide { APART * 0.7 } else { 0.0 };
+                self.heading(*node, track.corner().plus(point(inset, -LINE / 2.0)), track.size.x - inset);
             }
             match entries {
                 Some(entries) if right - left >= 3.0 * APART => {

@@ -29,6 +29,7 @@ pub static SYSTEM: System = System {
         words("history", "历史"),
         words("store", "存储"),
         words("chain", "链"),
+        words("members", "成员"),
         words("view", "视图"),
         words("tick", "心跳"),
         words("check", "检查"),

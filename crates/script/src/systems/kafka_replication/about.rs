@@ -39,6 +39,7 @@ pub static SYSTEM: System = System {
         words("last", "末条 Epoch"),
         words("mark", "高水位"),
         words("node", "节点"),
+        words("members", "成员"),
         words("offset", "偏移"),
         words("v", "版本"),
         words("proposed", "已提议"),
