@@ -16,8 +16,8 @@ pub struct LessonStep {
     pub mentions: Mentions,
     /// What is drawn while the run stands at its start.
     pub subject: Rc<Subject>,
-    /// The rows whose changes stay marked.
-    pub changes: Vec<RowChange>,
+    /// The only changes that are marked. A lesson's step has those of the latest event instead.
+    pub changes: Option<Vec<RowChange>>,
 }
 
 impl LessonStep {
@@ -28,7 +28,7 @@ impl LessonStep {
 
     /// The step of the note with this number.
     pub fn of_note(place: usize, note: &PlacedNote) -> LessonStep {
-        let (subject, changes) = (note.subject.clone(), note.changes.clone());
+        let (subject, changes) = (note.subject.clone(), Some(note.changes.clone()));
         LessonStep { subject, changes, ..LessonStep::new(place, note.at, &note.text.en) }
     }
 }

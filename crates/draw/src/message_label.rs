@@ -43,6 +43,7 @@ pub(crate) fn phrase(said: &Said, tag: Tag, to: NodeId, glance: &Glance, wording
     let forged: Vec<_> = said.content.items.iter().filter(|item| !honest(item)).cloned().collect();
     let mut shown = if forged.is_empty() { said.content.items.clone() } else { forged };
     shown.retain(|item| has_figures || said.is_lie || item.parts().iter().any(is_data));
+    shown.iter_mut().for_each(space_out);
     let content =
         if long || !named || said.is_lie { typesetter.fitted(&shown, 0, false, None, room) } else { Phrase::default() };
     let name = if named { in_words(name_beside(tag.name, &content)) } else { String::new() };
@@ -78,6 +79,15 @@ pub(crate) fn phrase(said: &Said, tag: Tag, to: NodeId, glance: &Glance, wording
         ));
     }
     phrase
+}
+
+/// The names of a script's fields stand between their values, and read as words.
+fn space_out(item: &mut Item) {
+    match item {
+        Item::Note(name) => (name.en, name.zh) = (name.en.replace('_', " "), name.zh.replace('_', " ")),
+        Item::Group(items) => items.iter_mut().for_each(space_out),
+        _ => {}
+    }
 }
 
 /// Whether it answers a client in a lesson whose text does not name its type. That name would mean nothing to the reader.

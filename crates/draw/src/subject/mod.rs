@@ -20,11 +20,16 @@ use crate::{Glance, Palette, Surface, Thing};
 use netsplit_analysis::picture::Act;
 use netsplit_protocols::picture::Progress;
 use netsplit_sim::card::Value;
-use netsplit_sim::{EventId, NodeId};
+use netsplit_sim::{EventId, MsgId, NodeId};
 use netsplit_teaching::lesson::Subject;
 use netsplit_teaching::lesson::subject::{Acts, Labelled, Message};
 use netsplit_text::SharedSort;
 use placing::{Placer, Target};
+
+/// Of more repetitions along a time axis, one label counts all.
+const MOST_MOMENTS: usize = 3;
+/// A tag keeps so much further from a marked node, for its halo. In pixels.
+const HALO: f64 = 6.0;
 
 /// What a picture tells the layer. All places are in the picture's own pixels.
 pub(crate) trait Backdrop {
@@ -74,6 +79,8 @@ pub(crate) struct SubjectLayer {
 
 struct Arrow {
     message: Message,
+    /// That message, and those that it repeats.
+    stands_for: Vec<MsgId>,
     /// Up to its head or its cross.
     lane: Lane,
     is_lie: bool,
@@ -109,26 +116,48 @@ impl SubjectLayer {
         let mut placer = Placer::new(picture.size, picture.footprint(), backdrop.nodes());
         let mut layer = SubjectLayer { in_front: placer.in_front(), ..SubjectLayer::default() };
         let mut needs_numbers = false;
-        for (label, message) in subject.acts.iter().flat_map(|it| it.messages().iter().map(move |one| (it, one))) {
-            let Some(way) = backdrop.way(message, glance) else { continue };
-            needs_numbers |= matches!(way, Way::Between(..));
-            let lane = route::lane(way, message, backdrop, &placer);
-            let lane = placer.add_arrow(lane, message.progress == Progress::Lost);
-            let is_lie = matches!(&label.what, Acts::Messages(_, said) if said.is_lie);
-            layer.arrows.push(Arrow { message: *message, lane, is_lie });
+        for acts in &subject.acts {
+            needs_numbers |= layer.add_arrows(acts, backdrop, glance, &mut placer);
         }
         // Along a time axis, the order can be seen.
         needs_numbers |= layer.arrows.is_empty();
+        // Not so where rounds that overlap stand side by side.
+        needs_numbers |= layer.arrows.windows(2).any(|it| it[1].lane.end.x < it[0].lane.start.x);
         layer.add_rows_and_counts(subject, &picture, backdrop, glance, &mut placer);
         // A mark has only the room round its node, so it chooses first.
         let (marks, messages): (Vec<_>, Vec<_>) = subject.acts.iter().partition(|it| it.messages().is_empty());
         for acts in marks.into_iter().chain(messages) {
-            layer.add_label(acts, acts.number.filter(|_| needs_numbers), backdrop, glance, &mut placer);
+            for part in if needs_numbers { vec![acts.clone()] } else { by_moment(acts) } {
+                layer.add_label(&part, acts.number.filter(|_| needs_numbers), backdrop, glance, &mut placer);
+            }
         }
         for acts in subject.acts.iter().filter(|_| needs_numbers) {
             layer.add_numbers(acts, &mut placer);
         }
         layer
+    }
+
+    /// True if it has found a way by itself, so that the picture does not show when that message was sent.
+    fn add_arrows(&mut self, acts: &Labelled, backdrop: &dyn Backdrop, glance: &Glance, placer: &mut Placer) -> bool {
+        let Acts::Messages(messages, said) = &acts.what else { return false };
+        let mut is_routed = false;
+        for (place, message) in messages.iter().enumerate() {
+            let Some(way) = backdrop.way(message, glance) else { continue };
+            let mut stands_for = vec![message.id];
+            if let Way::Between(..) = way {
+                is_routed = true;
+                // One arrow stands for all on its link, and the label counts them.
+                let link = |it: &Message| (it.row.name.from, it.row.name.to);
+                if messages[place + 1..].iter().any(|later| link(later) == link(message)) {
+                    continue;
+                }
+                stands_for.extend(messages[..place].iter().filter(|it| link(it) == link(message)).map(|it| it.id));
+            }
+            let lane =
+                placer.add_arrow(route::lane(way, message, backdrop, placer), message.progress == Progress::Lost);
+            self.arrows.push(Arrow { message: *message, stands_for, lane, is_lie: said.is_lie });
+        }
+        is_routed
     }
 
     fn add_label(
@@ -139,9 +168,9 @@ impl SubjectLayer {
         glance: &Glance,
         placer: &mut Placer,
     ) {
-        let (form, phrases) = wording::of_acts(acts, backdrop, glance);
+        let (form, phrases) = wording::of_acts(acts, number.is_some(), backdrop, glance);
         let target = match acts.what {
-            Acts::Mark(event, Some(node), _) => backdrop.place(node, Some(event), glance).map(Target::Node),
+            Acts::Mark(event, Some(node), _) => at_node(node, Some(event), backdrop, glance),
             Acts::Mark(_, None, _) => Some(Target::Picture),
             Acts::Messages(..) => Some(Target::Arrows(self.lanes(acts))),
         };
@@ -183,8 +212,7 @@ impl SubjectLayer {
                     .push(Rect { middle: rect.middle, size: point(rect.size.x + 8.0, rect.size.y.max(19.0) + 3.0) });
                 continue;
             }
-            let target =
-                node.map_or(Some(Target::Picture), |node| backdrop.place(node, None, glance).map(Target::Node));
+            let target = node.map_or(Some(Target::Picture), |node| at_node(node, None, backdrop, glance));
             self.labels.extend(target.and_then(|it| placer.label(&it, None, phrases, Form::Tag, vec![meaning])));
         }
     }
@@ -209,6 +237,27 @@ impl Arrow {
     fn label(&self) -> Meaning {
         Meaning::Label(Act::Message(self.message.id))
     }
+}
+
+fn at_node(node: NodeId, event: Option<EventId>, backdrop: &dyn Backdrop, glance: &Glance) -> Option<Target> {
+    let is_marked = glance.marked.contains(&node) || glance.now.wrong.iter().any(|(wrong, _)| *wrong == node);
+    Some(Target::Node(backdrop.place(node, event, glance)?, if is_marked { HALO } else { 0.0 }))
+}
+
+/// Along a time axis, a few messages that were sent at different times lie apart, and each gets a label.
+fn by_moment(acts: &Labelled) -> Vec<Labelled> {
+    let Acts::Messages(messages, said) = &acts.what else { return vec![acts.clone()] };
+    let is_apart = acts.times > 1 || messages.iter().any(|it| it.row.sent > messages[0].row.ends);
+    let moments = Vec::from_iter(messages.chunk_by(|one, next| one.row.sent == next.row.sent));
+    if !is_apart || moments.len() > MOST_MOMENTS {
+        return vec![acts.clone()];
+    }
+    let part = |messages: &[Message]| {
+        let mut part = acts.clone();
+        (part.what, part.times) = (Acts::Messages(messages.to_vec(), said.clone()), 1);
+        part
+    };
+    moments.into_iter().map(part).collect()
 }
 
 /// The picture as it is without a pointer or a selection, which must not move the labels.

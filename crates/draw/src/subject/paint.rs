@@ -38,7 +38,13 @@ impl SubjectLayer {
     }
 
     /// Its line is dashed where the message has not been yet.
-    fn arrow(&self, Arrow { message, lane, is_lie }: &Arrow, width: f64, surface: &Surface, palette: &Palette) {
+    fn arrow(
+        &self,
+        Arrow { message, stands_for, lane, is_lie }: &Arrow,
+        width: f64,
+        surface: &Surface,
+        palette: &Palette,
+    ) {
         let is_lost = message.progress == Progress::Lost;
         let ink = if is_lost || *is_lie { &palette.danger } else { &palette.accent };
         let lane = *lane;
@@ -52,13 +58,13 @@ impl SubjectLayer {
             surface.stroke(ink, width);
             surface.dashes(&[]);
         };
-        surface.standing_for(&[Meaning::Line(message.id)], || {
+        surface.standing_for(&Vec::from_iter(stands_for.iter().copied().map(Meaning::Line)), || {
             stroke(line.until(flown), &[]);
             if flown < 1.0 {
                 stroke(line.reversed().until(1.0 - flown), &[6.0, 4.0]);
             }
         });
-        surface.standing_for(&[Meaning::Tip(message.id)], || {
+        surface.standing_for(&Vec::from_iter(stands_for.iter().copied().map(Meaning::Tip)), || {
             if is_lost {
                 return marks::lost(surface, palette, [lane.end], 6.0);
             }

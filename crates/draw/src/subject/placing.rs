@@ -33,7 +33,8 @@ const COVERING: f64 = 10_000.0;
 pub(super) enum Target {
     /// One of these arrows.
     Arrows(Vec<Lane>),
-    Node(Rect),
+    /// A node, and how much further than usual a label keeps from it.
+    Node(Rect, f64),
     /// Nothing that has a place.
     Picture,
 }
@@ -169,17 +170,17 @@ impl Placer {
                     for share in [0.5, 0.3, 0.7, 0.15] {
                         let at = Rect { middle: lane.at(share), size: Point::default() };
                         let cost = 14.0 + 30.0 * (share - 0.5_f64).abs() + 2.0 * self.crowd(at.middle, *lane);
-                        spots.extend(spots_round(at, size).map(|spot| Spot { cost: spot.cost + cost, ..spot }));
+                        spots.extend(spots_round(at, size, 0.0).map(|spot| Spot { cost: spot.cost + cost, ..spot }));
                     }
                 }
             }
-            Target::Node(node) => {
+            Target::Node(node, apart) => {
                 // Right beside another node, it could be taken for that one's.
                 let is_ambiguous = |rect: Rect| {
                     let away = |node: &Rect| node.gap(rect).x.max(node.gap(rect).y);
                     self.nodes.iter().any(|other| !other.overlaps(*node) && away(other) < away(node) + 4.0)
                 };
-                for spot in spots_round(*node, size) {
+                for spot in spots_round(*node, size, *apart) {
                     spots.push(Spot { cost: spot.cost + if is_ambiguous(spot.rect) { 50.0 } else { 0.0 }, ..spot });
                 }
             }
@@ -273,11 +274,11 @@ fn spots_on(lane: Lane, size: Point) -> Vec<Spot> {
 }
 
 /// The places round a box, the nearest first, each tied to it.
-fn spots_round(node: Rect, size: Point) -> impl Iterator<Item = Spot> {
+fn spots_round(node: Rect, size: Point, apart: f64) -> impl Iterator<Item = Spot> {
     let spot = move |distance: f64, nth: u32| {
         let angle = TAU * (f64::from(nth) / f64::from(DIRECTIONS) - 0.25);
         // The middle of a label that keeps this distance lies on this rectangle.
-        let path = Rect { middle: node.middle, size: node.size.plus(size) }.grown(distance);
+        let path = Rect { middle: node.middle, size: node.size.plus(size) }.grown(distance + apart);
         let far = node.middle.plus(point(angle.cos() * path.size.x, angle.sin() * path.size.y));
         let rect = Rect { middle: path.edge_toward(far), size };
         let nearest = node.middle.max(rect.grown(-8.0).corner()).min(rect.grown(-8.0).at(1.0, 1.0));

@@ -16,11 +16,24 @@ use netsplit_teaching::lesson::subject::{Acts, Labelled, Mark, Message, Said};
 /// The room for the items of a row, and less of it. In pixels.
 const ROOMS: [f64; 2] = [240.0, 130.0];
 
-pub(super) fn of_acts(acts: &Labelled, backdrop: &dyn Backdrop, glance: &Glance) -> (Form, Vec<Phrase>) {
+pub(super) fn of_acts(
+    acts: &Labelled,
+    is_numbered: bool,
+    backdrop: &dyn Backdrop,
+    glance: &Glance,
+) -> (Form, Vec<Phrase>) {
     let (form, mut phrases) = match &acts.what {
         Acts::Messages(messages, said) => of_message(&messages[0], said, backdrop, glance),
         Acts::Mark(.., mark) => of_mark(mark, glance),
     };
+    // After the label's own number, a bare one would read as a part of it.
+    let is_bare = |phrase: &Phrase| phrase.pieces[0].text.starts_with(|letter: char| letter.is_ascii_digit());
+    if let Some(message) = acts.messages().first().filter(|_| is_numbered) {
+        for phrase in phrases.iter_mut().filter(|it| is_bare(it)) {
+            let data = std::mem::replace(phrase, Phrase::of(in_words(message.row.tag.name), Look::Name, false));
+            phrase.append(data);
+        }
+    }
     if acts.times > 1 {
         let times = glance.lang.pick(told!("{} times", "{} 次", acts.times));
         phrases.iter_mut().for_each(|phrase| phrase.append(Phrase::of(times.clone(), Look::Note, false)));

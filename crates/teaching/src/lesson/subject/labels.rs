@@ -6,7 +6,7 @@ use netsplit_protocols::picture::Progress;
 use netsplit_run::Session;
 use netsplit_sim::card::Content;
 use netsplit_sim::trace::{Fate, MessageRow, What};
-use netsplit_sim::{EventId, InterventionKind, MsgId, NodeId, Time};
+use netsplit_sim::{EventId, InterventionKind, MsgId, MsgName, NodeId, Time};
 use netsplit_text::SharedSort;
 
 /// Of more acts, only the latest are drawn.
@@ -23,7 +23,7 @@ const WAY: u64 = 1_000;
 pub struct Labelled {
     /// Its place in the order, from 1. Nothing if all acts happen together.
     pub number: Option<usize>,
-    /// How often it has happened. Only the latest time is drawn.
+    /// How often it has happened at one node, or on one link.
     pub times: usize,
     /// What it is.
     pub what: Acts,
@@ -34,7 +34,7 @@ pub struct Labelled {
 /// What a label stands for.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Acts {
-    /// Messages that say the same, each on a link of its own. Either all are lost, or none.
+    /// Messages that say the same, from one sender or to one receiver. Either all are lost, or none.
     Messages(Vec<Message>, Said),
     /// An event, with its node unless it happens to the network.
     Mark(EventId, Option<NodeId>, Mark),
@@ -107,17 +107,14 @@ impl Labelled {
                     && (messages[0].progress == Progress::Lost) == (new.progress == Progress::Lost);
                 let has_sender = |it: &Message| it.row.name.from == new.row.name.from;
                 let has_receiver = |it: &Message| it.row.name.to == new.row.name.to;
-                match messages.iter().position(|it| has_sender(it) && has_receiver(it)) {
-                    _ if !is_alike => return false,
-                    Some(place) if counts => {
-                        messages[place] = new;
-                        // A repeated broadcast counts once.
-                        self.times += usize::from(place == 0);
-                    }
-                    None if messages.iter().all(has_sender) || messages.iter().all(has_receiver) => messages.push(new),
-                    _ => return false,
+                let repeats = messages.iter().filter(|it| has_sender(it) && has_receiver(it)).count();
+                let shares_an_end = messages.iter().all(has_sender) || messages.iter().all(has_receiver);
+                let fits = is_alike && shares_an_end && (counts || repeats == 0);
+                if fits {
+                    messages.push(new);
+                    self.times = self.times.max(repeats + 1);
                 }
-                true
+                fits
             }
             _ => false,
         }
@@ -128,7 +125,11 @@ impl Labelled {
         let is_same_kind = match (&self.what, &before.what) {
             (Acts::Mark(.., mark), Acts::Mark(.., other)) => mark == other,
             (Acts::Messages(messages, said), Acts::Messages(others, other_said)) => {
-                let is_clear = said == other_said || messages.len() + others.len() == 2;
+                let has_other_sender =
+                    |it: &Message| others.iter().all(|other| other.row.name.from != it.row.name.from);
+                let are_broadcasts =
+                    is_of_one_event(messages) && is_of_one_event(others) && has_other_sender(&messages[0]);
+                let is_clear = said == other_said || messages.len() + others.len() == 2 || are_broadcasts;
                 let answers = messages.iter().any(|it| it.row.sent > others[0].row.sent);
                 messages[0].row.tag == others[0].row.tag && is_clear && !answers
             }
@@ -136,6 +137,10 @@ impl Labelled {
         };
         is_same_kind && self.at == before.at
     }
+}
+
+fn is_of_one_event(messages: &[Message]) -> bool {
+    messages.iter().all(|it| it.row.cause == messages[0].row.cause)
 }
 
 pub(super) fn gather(mut acts: Vec<Ordered>, session: &dyn Session) -> Vec<Labelled> {
@@ -161,11 +166,12 @@ pub(super) fn gather(mut acts: Vec<Ordered>, session: &dyn Session) -> Vec<Label
     labels
 }
 
-/// A repetition is counted if nothing comes between, or if it `counts_all`.
+/// Unless it `counts_all`, a repetition is counted only if nothing comes between, and no message moves before a mark.
 fn merged(singles: &[Labelled], counts_all: bool) -> Vec<Labelled> {
     let mut labels: Vec<Labelled> = Vec::new();
     for single in singles {
-        let mut latest_first = labels.iter_mut().rev().enumerate();
+        let latest_mark = labels.iter().rposition(|it| it.messages().is_empty()).filter(|_| !counts_all);
+        let mut latest_first = labels[latest_mark.unwrap_or(0)..].iter_mut().rev().enumerate();
         if !latest_first.any(|(back, label)| label.absorb(single, counts_all || back == 0)) {
             labels.push(single.clone());
         }
@@ -219,6 +225,9 @@ fn said(id: MsgId, row: &MessageRow, session: &dyn Session) -> Said {
     if trace.damage(row.name).is_some_and(|event| event.0 < session.cursor().events) {
         return Said { is_lie: true, truth: picture::truth(session, id), ..Said::default() };
     }
+    // Only the original of a copy was sent by a process.
+    let original = MsgName { copy: 0, ..row.name };
+    let (id, row) = trace.messages_in(0..id.0 + 1).rfind(|(_, it)| it.name == original).unwrap_or((id, row));
     let mut said = Said { is_lie: trace.is_lie(id), ..Said::default() };
     picture::sent(session, row.cause.0..row.cause.0 + 1, &mut |sent, content| {
         if sent == id {
