@@ -188,11 +188,11 @@ impl<'a> Table<'a> {
     /// The middle of a row. The rows of a side move closer together, so that its caption fits above them.
     fn y(&self, nth: usize) -> f64 {
         let even = self.body.corner().y + self.cell.y * (nth as f64 + 0.5);
-        if !self.is_ring || self.setting.has_inboxes || self.setting.planned.is_empty() {
+        let side = self.setting.partition.side(self.rows[nth].node);
+        if !self.is_ring || self.setting.has_inboxes || side.is_none() {
             return even;
         }
-        let side = self.setting.side(self.rows[nth].node);
-        let is_on_side = |row: &&&LogRow| self.setting.side(row.node) == side;
+        let is_on_side = |row: &&&LogRow| self.setting.partition.side(row.node) == side;
         let count = self.rows.iter().filter(is_on_side).count() as f64;
         let below = self.rows[nth + 1..].iter().filter(is_on_side).count() as f64;
         let spare = (self.cell.y - self.band_height() - GAP).max(0.0);

@@ -170,7 +170,14 @@ impl Table<'_> {
     /// The role and the term, above the remark. In a low row, a follower's vote takes the place of its role.
     pub(super) fn heading(&mut self, row: &LogRow, y: f64) {
         let (lang, direction, right) = (self.setting.lang, self.view.direction, self.entries - GAP);
-        let (items, mut at) = (self.remark(row), point(self.role, y));
+        let (mut items, mut at) = (self.remark(row), point(self.role, y));
+        // Dots without a label would not say what they count, so a narrow picture keeps its last word.
+        if let [Item::Note(label), Item::Votes { .. }] = &mut items[..]
+            && !self.is_wide
+            && let Some((_, last)) = label.en.rsplit_once(' ')
+        {
+            label.en = last.to_owned();
+        }
         let mut role = row.fault.as_ref().or(row.role.as_ref().filter(|_| direction.shows_roles()));
         match &items[..] {
             [] => {}
