@@ -26,7 +26,7 @@ pub fn is_client(session: &dyn Session, node: NodeId) -> bool {
 /// The rows of cards whose changes a diagram shows.
 #[derive(Clone, Copy)]
 pub enum ChosenRows<'a> {
-    /// The first so many, except at clients.
+    /// The first so many and the votes of an election, except at clients.
     First(usize),
     /// Those with these English labels.
     Named(&'a [String]),
@@ -39,7 +39,7 @@ pub fn changes(session: &dyn Session, events: Range<u32>, chosen: ChosenRows, se
     let trace = recording.trace();
     let is_shown = |node: &NodeId| matches!(chosen, ChosenRows::Named(_)) || !is_client(session, *node);
     let is_chosen = |(nth, row): &(usize, &Row)| match chosen {
-        ChosenRows::First(most) => *nth < most,
+        ChosenRows::First(most) => *nth < most || is_election(row),
         ChosenRows::Named(labels) => labels.contains(&row.label.en),
     };
     let node_of = |event: EventId| trace.event(event)?.somewhere().filter(is_shown);
@@ -64,13 +64,21 @@ pub fn changes(session: &dyn Session, events: Range<u32>, chosen: ChosenRows, se
             // Where rows are named, the lanes are read as a history, which need not repeat itself.
             let before = latest.get(&node).and_then(|rows| rows.iter().find(|it| it.label == row.label));
             let mut news = row.clone();
-            if let (ChosenRows::Named(_), Some(before), RowKind::Keys) = (chosen, before, row.kind) {
+            if let (ChosenRows::Named(_), Some(before), RowKind::Keys | RowKind::Log) = (chosen, before, row.kind) {
                 news.items.retain(|item| !before.items.contains(item));
+                if row.kind == RowKind::Log {
+                    (news.kind, news.more) = (RowKind::Plain, 0);
+                }
             }
             see(event, if news.items.is_empty() { row } else { &news });
         }
         latest.insert(node, now);
     });
+}
+
+/// Counts of copies and of confirmations have a topic. They change with nearly every answer.
+fn is_election(row: &Row) -> bool {
+    row.topic.is_none() && row.items.iter().any(|item| matches!(item, Item::Votes { .. }))
 }
 
 /// The protocol's snapshots at the cursor.

@@ -1,10 +1,12 @@
 //! Tells the layer of a note's subject where the events and the messages are.
 
-use super::SpaceTimeView;
 use super::flight::{End, Flight};
+use super::labels::message_phrases;
+use super::{Showing, SpaceTimeView};
+use crate::axis::TICK;
 use crate::geometry::{Point, Rect, point};
 use crate::message_lane::Lane;
-use crate::phrase::Phrase;
+use crate::phrase::{Look, Phrase};
 use crate::scale::Scale;
 use crate::subject::{Backdrop, SubjectLayer, Way};
 use crate::{Glance, Language, LessonStep, Palette, Surface};
@@ -13,6 +15,7 @@ use netsplit_sim::trace::{Fate, MessageRow};
 use netsplit_sim::{EventId, NodeId};
 use netsplit_teaching::lesson::Subject;
 use netsplit_teaching::lesson::subject::Message;
+use std::collections::BTreeSet;
 
 /// The size of an event with its rim, in pixels.
 const EVENT: Point = point(14.0, 14.0);
@@ -24,7 +27,7 @@ pub(super) struct Basis {
     scale: Scale,
     screen: Point,
     first_lane: f64,
-    is_vertical: bool,
+    showing: Showing,
     lang: Language,
 }
 
@@ -41,7 +44,7 @@ impl SpaceTimeView {
             scale: self.window.scale,
             screen: self.screen,
             first_lane: self.lanes.y(0),
-            is_vertical: self.showing.vertical,
+            showing: self.showing.clone(),
             lang: glance.lang,
         });
         if basis != self.subject_basis || has_read {
@@ -60,8 +63,28 @@ impl SpaceTimeView {
             return Some(flight);
         }
         let (_, ends) = self.index.ends(field.trace, &message.row);
-        let to = point(field.scale.x(ends), self.lanes.y(self.tracks.lane(message.row.name.to)?));
-        Some(Flight { to, ..flight })
+        let x = if self.topic.is_some() { self.step_ahead(message, glance) } else { field.scale.x(ends) };
+        Some(Flight { to: point(x, self.lanes.y(self.tracks.lane(message.row.name.to)?)), ..flight })
+    }
+
+    /// Among steps, the messages in flight end in columns of their own, in the order in which they will arrive.
+    fn step_ahead(&self, message: &Message, glance: &Glance) -> f64 {
+        let messages = self.told(glance).into_iter().flat_map(|subject| subject.messages());
+        let told = messages.filter(|it| matches!(it.progress, Progress::InFlight(_))).map(|it| it.id);
+        let others = self.rows.flights.iter().filter(|it| it.end == End::Open).map(|it| it.id);
+        let trace = glance.session.trace();
+        let in_flight = BTreeSet::from_iter(told.chain(others).filter_map(|id| Some((trace.message(id)?.ends, id))));
+        let place = in_flight.range(..=(message.row.ends, message.id)).count();
+        let now = self.scale().x(self.cursor);
+        let room = (self.size.x - EVENT.x - now) / in_flight.len().max(1) as f64;
+        now + place as f64 * room.min(TICK.0 as f64 / self.window.scale.per_pixel)
+    }
+
+    /// The arrows that the layer will draw, so that other labels can keep off them.
+    pub(super) fn whole_flights(&self, glance: &Glance) -> Vec<Flight> {
+        let messages = self.told(glance).into_iter().flat_map(|subject| subject.messages());
+        let flights = messages.filter_map(|message| self.whole_flight(message, glance));
+        flights.map(|it| Flight { from: self.within(it.from), to: self.within(it.to), ..it }).collect()
     }
 
     /// The nearest place between the edges of the axis.
@@ -99,7 +122,14 @@ impl Backdrop for SpaceTimeView {
         Some(Rect { middle: self.turned(self.within(at)), size: EVENT })
     }
     fn words(&self, message: &Message, glance: &Glance) -> Option<Phrase> {
-        let flight = self.whole_flight(message, glance).filter(|it| self.topic.is_some() && it.end != End::Cross)?;
-        self.step_message(&flight, glance).into_iter().next()
+        if self.topic.is_some() {
+            let flight = self.whole_flight(message, glance).filter(|it| it.end != End::Cross)?;
+            return self.step_message(&flight, glance).into_iter().next();
+        }
+        let took = self.duration_label(&message.row, glance).filter(|_| message.progress == Progress::Arrived)?;
+        let carried = self.readings.content(message.id)?;
+        let mut phrase = message_phrases(message.row.tag.name, Look::Name, carried).into_iter().next()?;
+        phrase.append(took);
+        Some(phrase)
     }
 }

@@ -24,7 +24,12 @@ impl SpaceTimeView {
             |event| Merge::at(glance.session.trace(), event, &|it| Some(self.readings.stamp(it)?.clock.clone()));
         match glance.hover {
             Some(Thing::Event(event)) => merge(event),
-            _ => self.rows.dots.iter().rev().map(|dot| dot.id).filter(|event| event.0 < self.done).find_map(merge),
+            _ => {
+                let past = self.rows.dots.iter().rev().map(|dot| dot.id).filter(|event| event.0 < self.done);
+                // A receive that the note does not tell of would take the eye.
+                let subject = self.told(glance).filter(|it| it.is_complete);
+                past.filter_map(merge).find(|it| subject.is_none_or(|subject| subject.has_message(it.message)))
+            }
         }
     }
 
@@ -40,6 +45,9 @@ impl SpaceTimeView {
 
     /// The lines of the caption, unless two events are compared. Each is at most `room` pixels wide.
     pub(super) fn caption(&self, glance: &Glance, room: f64) -> Vec<Phrase> {
+        if self.is_timed_illustration() {
+            return Vec::new();
+        }
         let Some(snapshot) = &self.snapshots.latest else {
             let legend = self.entries().map(|count| if count == 1 { LAMPORT } else { VECTOR });
             let legend = legend.or((self.fades_messages() && self.size.y < self.screen.y).then_some(FAINT));

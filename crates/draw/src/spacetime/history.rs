@@ -104,12 +104,15 @@ impl History {
         node: NodeId,
         place: &dyn Fn(EventId) -> Option<Time>,
         window: (Time, Time),
+        has_standings: bool,
     ) -> impl Iterator<Item = Stretch> + use<> {
         let empty: (&[_], &[_]) = (&[], &[]);
         let lists = self.conditions.get(node.index()).zip(self.standings.get(node.index()));
         let (conditions, standings) = lists.map_or(empty, |(c, s)| (c, s));
         let mut turns: Vec<(EventId, Change)> = conditions.iter().map(|(id, c)| (*id, Change::Condition(*c))).collect();
-        turns.extend(standings.iter().map(|(id, s)| (*id, Change::Standing(*s))));
+        if has_standings {
+            turns.extend(standings.iter().map(|(id, s)| (*id, Change::Standing(*s))));
+        }
         turns.shared_sort_by_key(|(id, _)| *id);
         let mut now = Stretch { from: Time::ZERO, to: None, condition: Condition::Up, standing: None };
         let mut stretches = Vec::new();

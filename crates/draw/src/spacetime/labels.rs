@@ -5,15 +5,16 @@ use super::area::{Area, NAMES};
 use super::flight::{End, Flight};
 use super::readings::{self, Carried, Stamp};
 use super::requests::Bar;
+use super::rows::Dot;
 use crate::geometry::{Point, Rect, point};
+use crate::message_label::in_words;
 use crate::metrics::Font;
 use crate::phrase::{HEIGHT, Look, Phrase, name_beside};
-use crate::scale::span_text;
 use crate::wording::Term;
 use crate::{Glance, wording};
 use netsplit_run::{Capabilities, Selection};
-use netsplit_sim::trace::Fate;
-use netsplit_sim::{EventId, MsgId, NodeId, Shape, Trace, told};
+use netsplit_sim::trace::{Fate, MessageRow};
+use netsplit_sim::{EventId, MsgId, NodeId, Shape, Trace};
 use netsplit_text::SharedSort;
 
 /// With more events or messages than this in view, nothing is labelled.
@@ -22,6 +23,10 @@ const SPARSE: usize = 160;
 const PRINTED: usize = 5_000;
 /// With more messages than this in view, heartbeats are not labelled.
 const QUIET: usize = 12;
+/// Up to so many equal messages of an illustration have a label each.
+const FEW_ALIKE: usize = 5;
+/// More lanes of steps than this have no room for names above their first vectors.
+const MOST_NAMED: usize = 3;
 /// A log shows the vector times of so many events in view...
 const STAMPED: usize = 16;
 /// ...if finding each means looking at no more events than this.
@@ -36,6 +41,8 @@ const ROOM: f64 = 32.0;
 const FOLD_LENGTH: Point = point(80.0, 18.0);
 /// In lower lanes, a stamp above or below its event would seem to belong to the next lane.
 const ROOMY_LANE: f64 = 34.0;
+/// The room that the labels of other messages leave in the middle of a subject's arrow.
+const TOLD_LABEL: Point = point(110.0, 34.0);
 
 /// What a label belongs to.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -86,7 +93,9 @@ impl Label {
     /// Whether two labels lie on each other.
     pub fn overlaps(&self, other: &Label) -> bool {
         let area = |label: &Label, beside| Area::of(label.at, label.phrase.width, beside, 0.0).named(label.has_names);
-        area(self, 3.0).meets(area(other, 0.0))
+        // A recorded state has a frame.
+        let is_framed = [self, other].iter().any(|it| matches!(it.subject, Subject::Recorded(_)));
+        area(self, if is_framed { 9.0 } else { 3.0 }).meets(area(other, 0.0))
     }
 }
 
@@ -97,6 +106,7 @@ struct Place<'a> {
     anchor: Point,
     /// Whether it may lie on arrows.
     covers_arrows: bool,
+    is_at_event: bool,
     has_names: bool,
 }
 
@@ -135,6 +145,7 @@ impl SpaceTimeView {
             self.rows.flights.retain(|flight| is_shown(flight.id));
             self.rows.leaving.retain(|leaving| is_shown(leaving.id));
         }
+        self.told_flights = self.whole_flights(glance);
         if let Some(subject) = self.told(glance) {
             self.rows.flights.retain(|flight| !subject.has_message(flight.id));
             self.rows.leaving.retain(|leaving| !subject.has_message(leaving.id));
@@ -143,9 +154,13 @@ impl SpaceTimeView {
         if glance.now.direction().chooses_messages() {
             self.rows.bridges.clear();
         }
+        if is_sparse && self.is_timed_illustration() {
+            self.leave_out_unexplained(glance);
+            self.rows.leaving.clear();
+        }
         // The two limits differ, so that a figure does not keep changing its look while it plays.
-        self.has_many_messages =
-            self.rows.flights.len() > if self.has_many_messages && self.playing { QUIET / 4 } else { QUIET };
+        let stays_busy = self.has_many_messages && self.playing && !self.is_at_note;
+        self.has_many_messages = self.rows.flights.len() > if stays_busy { QUIET / 4 } else { QUIET };
         if self.is_busy() || self.topic.is_some() {
             self.rows.leaving.clear();
         }
@@ -160,7 +175,12 @@ impl SpaceTimeView {
         let field = self.field(glance.session.trace(), glance.now.cursor().time);
         let stamp = |event: EventId| self.readings.stamp(event).or(self.readings.vector(event));
         let (recorded, states) = (self.recorded_states(glance), self.lane_states(glance));
+        let words = self.event_words(glance);
         let mut wanted: Vec<(Rank, Subject, Vec<Place>)> = Vec::new();
+        for (event, phrase) in &words {
+            let places = field.place(*event).map(|at| self.around(phrase, at, false));
+            wanted.extend(places.map(|places| (Rank::Data, Subject::Event(*event), places)));
+        }
         for (event, phrase) in &recorded {
             wanted.extend(
                 field
@@ -185,18 +205,20 @@ impl SpaceTimeView {
             let rank = if stamp.is_news { Rank::ChangedStamp } else { Rank::UnchangedStamp };
             let is_first = || self.rows.dots.iter().find(|it| it.at.y == dot.at.y).is_some_and(|it| it.id == dot.id);
             // Among steps, colours say whose an entry is, and the names stand only at the start.
-            let is_start = self.index.step_after(dot.id.0 + 1).0 == 0;
+            let is_start = self.index.step_after(dot.id.0 + 1).0 == 0 && self.lanes.count <= MOST_NAMED;
             let mut places =
                 beside(stamp, dot.at, if self.topic.is_some() { is_start } else { is_roomy || is_first() });
             // Among many arrows, changes are easier to follow if they all stand above their lanes.
             places.retain(|place| place.covers_arrows || stamp.entries() > 0 || !is_busy);
+            self.leave_room_for_subject(dot, &mut places, glance);
             wanted.push((rank, Subject::Event(dot.id), places));
         }
         let given = if self.is_of_problem { self.given_requests() } else { Vec::new() };
         for bar in self.requests.bars.iter().filter(|_| is_sparse && given.is_empty()) {
             let middle = self.middle(bar);
             let places = bar.phrases.iter().flat_map(|phrase| self.around(phrase, middle, false));
-            wanted.push((Rank::Request, Subject::Request(bar.event), places.filter(|it| it.covers_arrows).collect()));
+            let places = places.filter(|it| it.covers_arrows || self.is_illustration);
+            wanted.push((Rank::Request, Subject::Request(bar.event), places.collect()));
         }
         let has_room = is_roomy || !self.is_large || self.entries().is_none_or(|count| count == 1);
         let messages = if is_sparse && has_room { self.messages(glance) } else { Vec::new() };
@@ -216,9 +238,41 @@ impl SpaceTimeView {
                     places.extend(self.on_arrow(flight, phrase));
                 }
             }
+            if self.is_illustration {
+                places.retain(|place| self.is_only_at(flight, place));
+            }
             wanted.push((*rank, Subject::Message(flight.id), places));
         }
         self.settled(given, wanted)
+    }
+
+    /// Puts those places of a stamp last that the subject's layer needs: the middles of its arrows, and the side of the cursor
+    /// where a node's rows get their tags.
+    fn leave_room_for_subject(&self, dot: &Dot, places: &mut [Place], glance: &Glance) {
+        let Some(subject) = self.told(glance) else { return };
+        let is_in_lane = |node| self.tracks.lane(node).is_some_and(|lane| self.lanes.y(lane) == dot.at.y);
+        let has_tags = subject.rows.iter().any(|(node, _)| is_in_lane(*node));
+        let now = self.scale().x(self.cursor);
+        places.shared_sort_by_key(|place| {
+            let area = Area::of(place.at, place.phrase.width, HEIGHT, HEIGHT);
+            let is_at_arrow = self.told_flights.iter().any(|it| area.holds(self.turned(self.arrow_point(it, 0.5))));
+            let is_at_tags = has_tags && place.at.x + place.phrase.width > now + 2.0 * AWAY;
+            (place.covers_arrows, is_at_arrow || is_at_tags)
+        });
+    }
+
+    /// Whether a message's label touches no other arrow and no lane, and leaves room for the subject's labels.
+    fn is_only_at(&self, flight: &Flight, place: &Place) -> bool {
+        let area = Area::of(place.at, place.phrase.width, 3.0, 2.0);
+        let crosses = |from: Point, to: Point| area.is_crossed(self.turned(from), self.turned(to));
+        let is_on_lane = |lane| crosses(point(0.0, self.lanes.y(lane)), point(self.size.x, self.lanes.y(lane)));
+        let is_in_the_way = |told: &Flight| {
+            let middle = self.turned(told.from.toward(told.to, 0.5));
+            area.meets(Area { least: middle.minus(TOLD_LABEL.times(0.5)), most: middle.plus(TOLD_LABEL.times(0.5)) })
+        };
+        !self.arrows().any(|other| other.id != flight.id && crosses(other.from, other.to))
+            && !self.lanes.visible().any(is_on_lane)
+            && !self.told_flights.iter().any(is_in_the_way)
     }
 
     /// The middle of the part of a request's bar that is in view.
@@ -262,7 +316,8 @@ impl SpaceTimeView {
 
     /// Adds each wanted label to `labels` at the first of its places that is free, in the order of their ranks.
     fn settled(&self, mut labels: Vec<Label>, mut wanted: Vec<(Rank, Subject, Vec<Place>)>) -> Vec<Label> {
-        let before = |subject: Subject| self.labels.iter().find(|it| it.subject == subject).map(|it| it.choice);
+        let earlier = if self.is_at_note { &[] } else { &self.labels[..] };
+        let before = |subject: Subject| earlier.iter().find(|it| it.subject == subject).map(|it| it.choice);
         wanted.shared_sort_by_key(|(rank, subject, _)| (*rank, before(*subject).is_none(), *subject));
         for (rank, subject, places) in wanted {
             // The label of a growing arrow may find a better place, so only a stamp tries its last place first.
@@ -312,7 +367,15 @@ impl SpaceTimeView {
         let is_refusal = || self.readings.content(flight.id).is_none_or(|it| it.agrees == Some(false));
         self.fades_messages()
             && match trace.message(flight.id).map(|row| row.fate) {
-                Some(Fate::Delivered(event)) => !is_refusal() && self.readings.stamp(event).is_none(),
+                Some(Fate::Delivered(event)) => {
+                    // A request for a vote changes nothing that its receiver shows, but the vote does.
+                    let is_news = |row: &MessageRow| match row.fate {
+                        Fate::Delivered(arrival) => self.readings.stamp(arrival).is_some(),
+                        _ => false,
+                    };
+                    let has_effect = trace.sent_by(event).any(|(_, it)| it.tag.shape == Shape::Reply && is_news(it));
+                    !is_refusal() && self.readings.stamp(event).is_none() && !has_effect
+                }
                 fate => fate == Some(Fate::InFlight),
             }
     }
@@ -336,7 +399,7 @@ impl SpaceTimeView {
             let longest = major.max_by(|a, b| a.from.distance(a.to).total_cmp(&b.from.distance(b.to)));
             let Some(flight) = longest else { continue };
             let Some((row, carried)) = row(flight).zip(self.readings.content(flight.id)) else { continue };
-            if self.is_busy() {
+            if self.is_busy() || self.is_repeated_often(row, carried, glance) {
                 let words = (row.tag.name, &carried.phrase);
                 if (flight.shape == Shape::Reply && carried.agrees != Some(false)) || told.contains(&words) {
                     continue;
@@ -344,19 +407,13 @@ impl SpaceTimeView {
                 told.push(words);
             }
             if !carried.is_heartbeat || (flights.len() <= QUIET && !self.is_large) {
-                let has_data = carried.has_data();
-                let rank = if has_data { Rank::Data } else { Rank::Message };
-                let mut phrases = phrases(row.tag.name, carried, has_data);
-                // Whoever chooses the times wants to show how long things take. A problem may ask just that.
-                let direction = glance.now.direction();
-                let is_timed = direction.times().is_some() && direction.shows_figures() && !direction.is_of_problem();
-                if is_timed && flight.end == End::Arrow {
-                    let took = span_text(row.ends.since(row.sent));
-                    phrases[0].append(Phrase::of(
-                        glance.lang.pick(told!("· takes {took}", "· 用时 {took}")),
-                        Look::Name,
-                        false,
-                    ));
+                let rank = if carried.has_data() { Rank::Data } else { Rank::Message };
+                let name = if self.is_illustration { in_words(row.tag.name) } else { row.tag.name.to_owned() };
+                let mut phrases = message_phrases(&name, Look::Note, carried);
+                if flight.end == End::Arrow
+                    && let Some(took) = self.duration_label(row, glance)
+                {
+                    phrases[0].append(took);
                 }
                 if self.is_large && copies.iter().all(|it| it.end == End::Cross) {
                     phrases[0].append(Phrase::of(
@@ -371,15 +428,31 @@ impl SpaceTimeView {
         messages
     }
 
+    /// Whether an illustration has so many messages like this one that only the first needs a label.
+    fn is_repeated_often(&self, row: &MessageRow, carried: &Carried, glance: &Glance) -> bool {
+        let is_alike = |flight: &&Flight| {
+            glance.session.trace().message(flight.id).is_some_and(|it| it.tag == row.tag)
+                && self.readings.content(flight.id).is_some_and(|it| it.phrase == carried.phrase)
+        };
+        self.is_illustration && self.arrows().filter(is_alike).count() > FEW_ALIKE
+    }
+
     fn below_lane<'a>(&self, node: NodeId, phrase: &'a Phrase) -> Option<Place<'a>> {
         let at = self.turned(point(self.gutter + HEIGHT / 2.0, self.lanes.y(self.tracks.lane(node)?) + HEIGHT));
-        Some(Place { phrase, at, anchor: at, covers_arrows: true, has_names: false })
+        Some(Place { phrase, at, anchor: at, covers_arrows: true, is_at_event: false, has_names: false })
     }
 
     /// Ahead of a message that has not arrived.
     fn at_tip<'a>(&self, flight: &Flight, phrase: &'a Phrase) -> Option<Place<'a>> {
         let at = self.turned(flight.to).plus(point(2.0 * AWAY, 0.0));
-        (flight.end != End::Arrow).then_some(Place { phrase, at, anchor: at, covers_arrows: false, has_names: false })
+        (flight.end != End::Arrow).then_some(Place {
+            phrase,
+            at,
+            anchor: at,
+            covers_arrows: false,
+            is_at_event: false,
+            has_names: false,
+        })
     }
 
     fn beside_event<'a>(&self, stamp: &'a Stamp, event: Point, has_names: bool) -> Vec<Place<'a>> {
@@ -398,13 +471,19 @@ impl SpaceTimeView {
         let offsets = if self.showing.vertical || self.lanes.height < ROOMY_LANE {
             vec![point(away + 2.0, 0.0), point(-away - 2.0 - width, 0.0)]
         } else {
-            [-width / 2.0, AWAY - width, -AWAY].into_iter().flat_map(|x| [point(x, -rise), point(x, drop)]).collect()
+            let mut lefts = vec![-width / 2.0, AWAY - width, -AWAY];
+            if self.is_illustration {
+                // Between steep arrows, only the corners are free.
+                lefts.extend([-2.0 * AWAY - width, 2.0 * AWAY]);
+            }
+            lefts.into_iter().flat_map(|x| [point(x, -rise), point(x, drop)]).collect()
         };
         let place = |offset: &Point, covers_arrows| Place {
             phrase,
             at: anchor.plus(*offset),
             anchor,
             covers_arrows,
+            is_at_event: true,
             has_names,
         };
         [false, true].into_iter().flat_map(|covers| offsets.iter().map(move |offset| place(offset, covers))).collect()
@@ -414,7 +493,11 @@ impl SpaceTimeView {
         let (from, to) = (self.turned(flight.from), self.turned(flight.to));
         let (right, left, half) = (AWAY, -AWAY - phrase.width, HEIGHT / 2.0);
         let offsets = [(left, 0.0), (right, 0.0), (left, half), (right, -half), (left, -half), (right, half)];
-        let shares = if self.topic.is_some() { &self.label_shares(flight)[..] } else { &[0.5, 0.7, 0.3, 0.85] };
+        let shares: &[f64] = match self.topic {
+            Some(_) => &self.label_shares(flight),
+            None if self.is_illustration => &[0.5, 0.7, 0.3, 0.8, 0.2, 0.6, 0.4, 0.88, 0.12],
+            None => &[0.5, 0.7, 0.3, 0.85],
+        };
         let shares = shares.iter().copied().filter(|_| from.distance(to) >= HEIGHT / 2.0);
         let around = |anchor: Point| {
             offsets.map(|(x, y)| Place {
@@ -422,6 +505,7 @@ impl SpaceTimeView {
                 at: anchor.plus(point(x, y)),
                 anchor,
                 covers_arrows: false,
+                is_at_event: false,
                 has_names: false,
             })
         };
@@ -434,6 +518,7 @@ impl SpaceTimeView {
             at: anchor.minus(point(phrase.width / 2.0, 0.0)),
             anchor,
             covers_arrows: true,
+            is_at_event: false,
             has_names: false,
         };
         self.label_shares(flight).into_iter().map(|share| place(self.turned(self.arrow_point(flight, share)))).collect()
@@ -454,7 +539,7 @@ impl SpaceTimeView {
     /// Whether another arrow passes this share of an arrow's way, so that a label there could belong to either.
     fn is_crossed_near(&self, flight: &Flight, share: f64) -> bool {
         let at = flight.from.toward(flight.to, share);
-        self.rows.flights.iter().any(|it| it.id != flight.id && at.distance_to_stretch(it.from, it.to) < HEIGHT)
+        self.arrows().any(|it| it.id != flight.id && at.distance_to_stretch(it.from, it.to) < HEIGHT)
     }
 
     /// Whether a place is in the picture, and covers no event and no arrow that it must not.
@@ -468,12 +553,14 @@ impl SpaceTimeView {
         };
         let crosses = |flight: &Flight| {
             let middle = self.turned(self.arrow_point(flight, 0.5));
+            // The head of an arrow is wider than its line, and it ends beside the stamp of its arrival.
+            let area = if self.is_illustration && place.is_at_event { around } else { area };
             area.is_crossed(self.turned(flight.from), middle) || area.is_crossed(middle, self.turned(flight.to))
         };
         [area.least, area.most, place.anchor].into_iter().all(|corner| field.holds(corner))
             && !(self.is_large && self.scale().breaks().any(|(_, x)| area.meets(fold_length(x))))
             && (covers_events || !self.rows.dots.iter().any(|dot| around.holds(self.turned(dot.at))))
-            && (place.covers_arrows || !self.rows.flights.iter().any(crosses))
+            && (place.covers_arrows || !self.arrows().any(crosses))
     }
 }
 
@@ -484,10 +571,10 @@ fn names_fit(stamp: &Stamp, names: &[String]) -> bool {
 }
 
 /// The label of a message, and a shorter one for where there is little room.
-fn phrases(name: &str, carried: &Carried, has_data: bool) -> Vec<Phrase> {
-    let look = carried.agrees.map_or(Look::Note, |agrees| if agrees { Look::Yes } else { Look::Refusal });
+pub(super) fn message_phrases(name: &str, look: Look, carried: &Carried) -> Vec<Phrase> {
+    let look = carried.agrees.map_or(look, |agrees| if agrees { Look::Yes } else { Look::Refusal });
     let name = Phrase::of(name_beside(name, &carried.phrase).to_owned(), look, false);
     let mut whole = name.clone();
     whole.append(carried.phrase.clone());
-    vec![whole, if has_data { carried.phrase.clone() } else { name }]
+    vec![whole, if carried.has_data() { carried.phrase.clone() } else { name }]
 }

@@ -23,6 +23,7 @@ mod cutline;
 mod fit;
 mod flight;
 mod history;
+mod illustration;
 mod index;
 mod labels;
 mod leaving;
@@ -55,6 +56,7 @@ pub use contrast::Contrast;
 use cutline::Crossing;
 pub use cutline::CutLine;
 use fit::Fit;
+use flight::Flight;
 use history::History;
 use index::Index;
 pub use index::Kind;
@@ -86,6 +88,10 @@ pub struct SpaceTimeView {
     holds_times: bool,
     /// Whether it is the figure of a problem, which does not show how its run was set up.
     is_of_problem: bool,
+    /// Whether it illustrates a text (`illustration.rs`).
+    is_illustration: bool,
+    /// Whether the run stands at a note. The figure must then not depend on the frames before.
+    is_at_note: bool,
     /// The events to draw, if it is for a file. It then has no frame rate to keep, and labels them however many they are.
     printed: Option<Range<u32>>,
     /// If there is one, the axis is one of steps.
@@ -122,6 +128,8 @@ pub struct SpaceTimeView {
     pair: Option<Pair>,
     merge: Option<Merge>,
     subject: SubjectLayer,
+    /// The whole arrows of the subject's messages, which `rows` then lacks.
+    told_flights: Vec<Flight>,
     /// What the subject was laid out for.
     subject_basis: Option<backdrop::Basis>,
 }
@@ -180,7 +188,7 @@ impl SpaceTimeView {
             let needed = AXIS + caption::HEIGHT + STEPS_ROOM.y * self.lanes.count as f64;
             return (width / STEPS_ROOM.x).min(height / needed).clamp(1.0, STEPS_ENLARGED);
         }
-        let events = if self.holds_times { Some(0) } else { self.fit.events() };
+        let events = if self.holds_times || self.is_illustration { Some(0) } else { self.fit.events() };
         let Some(events) = events.filter(|_| self.is_large) else { return 1.0 };
         let (across, down) = (width / f64::from(events.max(20)), height / (self.lanes.count + 1) as f64);
         (across / ENLARGED_ROOM.x).min(down / ENLARGED_ROOM.y).clamp(1.0, ENLARGED)
@@ -243,7 +251,9 @@ impl SpaceTimeView {
             self.tracks.move_up(|node| is_client(session, node));
         }
         let count = self.tracks.len();
-        let is_high = topic.is_some() || height - AXIS - caption::HEIGHT >= LANE_WITH_CAPTION * count as f64;
+        let has_room = height - AXIS - caption::HEIGHT >= LANE_WITH_CAPTION * count as f64;
+        // An illustration's caption is the text beside it.
+        let is_high = topic.is_some() || (has_room && !self.is_illustration);
         self.size = self.turned(point(width, if self.is_large && is_high { height - caption::HEIGHT } else { height }));
         let sizes = |usual: RangeInclusive<f64>| if self.is_large { *usual.start()..=LARGE_LANE } else { usual };
         let (lane, columns) = (sizes(LANE), sizes(COLUMNS));
@@ -278,8 +288,13 @@ impl SpaceTimeView {
     /// Brings everything to the present moment. True while something still moves by itself.
     pub fn frame(&mut self, glance: &Glance) -> bool {
         let session = glance.session;
-        let was_of_problem = std::mem::replace(&mut self.is_of_problem, glance.now.direction().is_of_problem());
-        if self.tracks.nodes() != session.names().len() || !self.opened || was_of_problem != self.is_of_problem {
+        let (direction, purpose) = (glance.now.direction(), (self.is_of_problem, self.is_illustration));
+        let is_asked_for = direction.asks_for_diagram() || (self.topic.is_some() && glance.now.is_told);
+        self.is_of_problem = direction.is_of_problem();
+        self.is_illustration = self.is_large && is_asked_for && !self.is_of_problem;
+        self.is_at_note = self.told(glance).is_some();
+        let has_new_purpose = purpose != (self.is_of_problem, self.is_illustration);
+        if self.tracks.nodes() != session.names().len() || !self.opened || has_new_purpose {
             self.layout(self.screen.x, self.screen.y, session);
         }
         self.index.read(session, &self.showing, &self.tracks);
@@ -328,7 +343,16 @@ impl SpaceTimeView {
     /// The time up to which the run is drawn. On the screen, that includes the recorded future.
     fn drawn_until(&self, glance: &Glance) -> Time {
         let cursor = glance.now.cursor().time;
-        if self.printed.is_some() { cursor } else { glance.session.recorded_until().max(cursor) }
+        if self.printed.is_some() || self.is_timed_illustration() {
+            cursor
+        } else {
+            glance.session.recorded_until().max(cursor)
+        }
+    }
+
+    /// All arrows in view, with those of the subject.
+    fn arrows(&self) -> impl Iterator<Item = &Flight> {
+        self.rows.flights.iter().chain(&self.told_flights)
     }
 
     /// Where everything of a trace is in the picture.

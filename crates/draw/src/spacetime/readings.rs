@@ -147,7 +147,9 @@ impl Readings {
                 let is_first = session.trace().event(event).is_some_and(|it| it.before == EventId::NONE);
                 // Keys and entries of a log need no label, unless they may be what a client has read.
                 let is_clients = session.trace().event(event).is_some_and(|it| is_client(session, it.node));
-                let has_label = (!is_snapshot || is_first) && (row.kind == RowKind::Plain || is_clients);
+                let is_named_log = row.kind == RowKind::Log && matches!(chosen, ChosenRows::Named(_));
+                let has_label =
+                    (!is_snapshot || is_first) && (row.kind == RowKind::Plain || is_clients || is_named_log);
                 for row in glance.now.direction().rows(std::slice::from_ref(row)) {
                     self.stamps.entry(event).or_insert_with(|| change(setter, &row, has_label));
                 }

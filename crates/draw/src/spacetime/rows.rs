@@ -240,7 +240,10 @@ impl Rows {
         self.stride = reaching.div_ceil(most).next_power_of_two();
         for id in field.index.messages_in(first, last, self.stride) {
             let Some(row) = field.trace.message(id).filter(|row| row.sent <= field.now) else { continue };
-            let Some(flight) = field.flight(id, row) else { continue };
+            // The trace may know the end of a message that is still on its way at the last time drawn.
+            let is_ahead = field.axis == Axis::Physical && row.ends > field.now && row.fate != Fate::Doomed;
+            let fate = if is_ahead { Fate::InFlight } else { row.fate };
+            let Some(flight) = field.flight(id, &MessageRow { fate, ..*row }) else { continue };
             let reaches = flight.to.x >= field.scale.places.left
                 && flight.from.x <= field.scale.places.left + field.scale.places.width;
             if reaches && field.in_view(flight.from.y, flight.to.y) {

@@ -1,9 +1,11 @@
 //! The latest snapshot that the protocol has begun: the events at which nodes recorded their states make a cut.
 
 use crate::Glance;
+use crate::phrase::Phrase;
 use netsplit_analysis::picture::diagram::{recordings, snapshots};
+use netsplit_analysis::picture::value_text;
 use netsplit_protocols::picture::Snapshot;
-use netsplit_sim::card::Item;
+use netsplit_sim::card::{Item, Value};
 use netsplit_sim::trace::{Fate, MessageRow};
 use netsplit_sim::{EventId, NodeId};
 use std::collections::BTreeMap;
@@ -82,6 +84,14 @@ impl Snapshots {
         cut.is_some_and(|(sent, received)| {
             message.cause > sent && matches!(message.fate, Fate::Delivered(event) if event <= received)
         })
+    }
+
+    /// Whether a message has arrived, and the snapshot has none of the values that it `carries`.
+    pub fn has_missed(&self, message: &MessageRow, carries: &Phrase) -> bool {
+        let mut recorded = self.latest.iter().flat_map(|it| &it.summary).flat_map(Item::parts);
+        let is_carried = |value: &Value| carries.pieces.iter().any(|piece| piece.text == value_text(value).en);
+        matches!(message.fate, Fate::Delivered(event) if event.0 < self.seen.0)
+            && !recorded.any(|item| matches!(item, Item::Value(value) if is_carried(value)))
     }
 
     /// Whether a message was sent before the cut and arrives after it.

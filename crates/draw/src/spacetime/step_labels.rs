@@ -44,6 +44,7 @@ impl SpaceTimeView {
         match flight.end {
             End::Cross => Emphasis::Lost,
             _ if self.merge.as_ref().is_some_and(|merge| merge.message == flight.id) => Emphasis::Explained,
+            _ if flight.shape == Shape::Reply && self.is_at_note && !self.has_many_messages => Emphasis::Plain,
             _ if flight.shape == Shape::Reply || (is_marker && snapshots.is_of_another(row.name.from, row.cause)) => {
                 Emphasis::Minor
             }
@@ -74,8 +75,15 @@ impl SpaceTimeView {
             Emphasis::Marker if flight.end == End::Open && self.has_many_messages => Vec::new(),
             Emphasis::Lost => vec![word(wording::say(lang, Term::Lost), Look::Note)],
             Emphasis::Minor | Emphasis::LaterMarker if self.has_many_messages => Vec::new(),
-            Emphasis::Minor => vec![word(row.tag.name, Look::Note)],
+            Emphasis::Minor => {
+                let mut whole = word(row.tag.name, Look::Note);
+                whole.append(carried.phrase.clone());
+                vec![whole, word(row.tag.name, Look::Note)]
+            }
             Emphasis::Marker | Emphasis::LaterMarker => vec![word(row.tag.name, Look::Name)],
+            Emphasis::InTransit if self.snapshots.has_missed(row, &carried.phrase) => {
+                with(lang.of(words("not recorded", "未被记录")), Look::Warning)
+            }
             Emphasis::InTransit => with(lang.of(words("in transit", "在途")), Look::Name),
             Emphasis::CountedTwice => with(lang.of(words("counted twice", "数了两次")), Look::Warning),
             Emphasis::Plain if flight.end == End::Arrow && !has_value && self.has_many_messages => Vec::new(),

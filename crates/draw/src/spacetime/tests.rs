@@ -79,7 +79,7 @@ fn lanes_show_when_a_node_was_down_and_what_was_seen_of_its_standing() {
         view.frame(&glance(&*session, &look(&*session), 2_000.0));
         let window = (Time::ZERO, Time::NEVER);
         let stretches: Vec<_> =
-            view.history.stretches(node, &|it| Some(session.trace().event(it)?.at), window).collect();
+            view.history.stretches(node, &|it| Some(session.trace().event(it)?.at), window, true).collect();
         let down: Vec<_> = stretches.iter().filter(|s| s.condition == Condition::Down).collect();
         assert_eq!(down.len(), 1);
         assert_eq!((down[0].from, down[0].to), (crashed, Some(session.cursor().time)));
@@ -88,7 +88,7 @@ fn lanes_show_when_a_node_was_down_and_what_was_seen_of_its_standing() {
         session.undo();
         session.undo();
         view.frame(&glance(&*session, &look(&*session), 2_016.0));
-        let mut stretches = view.history.stretches(node, &|it| Some(session.trace().event(it)?.at), window);
+        let mut stretches = view.history.stretches(node, &|it| Some(session.trace().event(it)?.at), window, true);
         assert!(stretches.all(|s| s.condition == Condition::Up));
     }
 }

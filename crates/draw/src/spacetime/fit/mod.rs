@@ -95,6 +95,9 @@ impl SpaceTimeView {
         if self.topic.is_some() {
             return self.fit_steps();
         }
+        if self.fit.is_whole() && self.is_illustration && self.axis() == Axis::Physical {
+            return self.show_so_far(self.illustrated_until(glance));
+        }
         if self.fit.is_whole() {
             let activity = self.fit.forecast.activity.clone();
             return self.show_activity(&activity, activity.end, session);
@@ -149,6 +152,17 @@ impl SpaceTimeView {
         };
         let margin = (MARGIN / width).min(MOST_MARGIN);
         let span = last.max(1_000.0) / (1.0 - 1.5 * margin);
+        self.window.fit(-margin * span, (1.0 - margin) * span);
+        self.window.look_aside();
+    }
+
+    /// Spreads a short run up to `end` over the width, with room for the labels of its first and last events.
+    fn show_so_far(&mut self, end: Time) {
+        let (width, activity) = (self.window.scale.width, &self.fit.forecast.activity);
+        let idle = Vec::from_iter(activity.idle.iter().copied().filter(|it| it.to <= end));
+        self.folds = Folds::choose(&idle, end, end, self.done, width);
+        let margin = (MARGIN / width).min(MOST_MARGIN);
+        let span = self.folds.place(end.0 as f64).max(1_000.0) / (1.0 - 2.5 * margin);
         self.window.fit(-margin * span, (1.0 - margin) * span);
         self.window.look_aside();
     }

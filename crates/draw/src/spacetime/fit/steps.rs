@@ -35,7 +35,8 @@ impl SpaceTimeView {
         let (first, count) = (scale.from / tick + MARGINS.0, (scale.span() / tick - margins).max(0.0));
         let (cursor, last) = (self.cursor.0 as f64 / tick, self.index.furthest().0 as f64 / tick);
         // After a jump back, the steps that led to the cursor matter more than those after it.
-        let wanted = if cursor < first - 1.5 { cursor - count } else { first.clamp(cursor - count, cursor) };
+        let wanted =
+            if self.is_at_note || cursor < first - 1.5 { cursor - count } else { first.clamp(cursor - count, cursor) };
         self.window.follow_to((wanted.min(last - count).max(0.0) - MARGINS.0) * tick);
     }
 

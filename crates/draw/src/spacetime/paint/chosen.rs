@@ -3,9 +3,11 @@
 use super::Painter;
 use crate::axis::Axis;
 use crate::geometry::{Point, point};
+use crate::metrics::Font;
 use crate::palette::Ink;
 use crate::spacetime::cone::Side;
 use crate::spacetime::flight::{End, Flight};
+use crate::spacetime::illustration::fault_word;
 use crate::{Thing, signs};
 use netsplit_run::Selection;
 use netsplit_sim::trace::What;
@@ -162,7 +164,28 @@ impl Painter<'_> {
         self.surface.begin_path();
         visible.iter().for_each(|x| signs::flag(self.surface, point(*x, top - 1.0), 5.0));
         self.surface.fill(&self.palette.warn);
-        self.violations(at_once);
+        // An illustration says in words what happens to the network, and its note marks what is wrong.
+        if self.view.is_illustration {
+            self.surface.upright(|| self.mark_words());
+        } else {
+            self.violations(at_once);
+        }
+    }
+
+    fn mark_words(&self) {
+        let mut free = self.left();
+        for mark in &self.view.rows.marks {
+            let Some(word) = fault_word(self.field.trace, mark.id) else { continue };
+            let word = self.glance.lang.of(word);
+            let width = Font::Small.width(word);
+            let left = (mark.x + 5.0).min(self.right() - width - 2.0);
+            if left >= free {
+                let at = self.view.turned(point(left, self.bottom() - 10.0));
+                let palette = self.palette;
+                self.surface.haloed(word, at.x, at.y, &palette.fonts.small, &palette.text, &palette.surface);
+                free = left + width + 5.0;
+            }
+        }
     }
 
     fn violations(&self, at_once: bool) {

@@ -78,6 +78,12 @@ impl Painter<'_> {
         }
     }
 
+    /// The width of a stack's columns. Those of a short vector also have room for names such as "Alice".
+    fn stack_column(&self, clock: &[u64]) -> f64 {
+        let names = self.glance.names().iter().filter(|_| (2..=4).contains(&clock.len()));
+        names.map(|name| Font::Small.width(name).min(44.0) + 4.0).fold(column_width(clock), f64::max)
+    }
+
     fn panel_ink(&self) -> Ink {
         self.palette.surface.mix(&self.palette.text, 0.055)
     }
@@ -97,7 +103,7 @@ impl Painter<'_> {
     pub(super) fn pair(&self, pair: &Pair) {
         let ((verdict, reason), lang, [a, b]) = (pair.verdict(), self.glance.lang, &pair.clocks);
         let (verdict, reason) = (lang.of(verdict), reason.map_or("", |it| lang.of(it)));
-        let (left, column) = (2.0 * RING + GAP, column_width(a).max(column_width(b)));
+        let (left, column) = (2.0 * RING + GAP, self.stack_column(a).max(self.stack_column(b)));
         let right = left + column * a.len() as f64 + 1.5 * GAP;
         let owners = pair.events.map(|event| self.field.trace.event(event).map_or(NodeId(0), |row| row.node));
         self.panel(
@@ -143,13 +149,15 @@ impl Painter<'_> {
         let stage = stages.iter().map(|it| Font::SmallStrong.width(&it.0) - GAP).fold(clock, f64::max);
         let sender = self.field.trace.message(merge.message).map_or(*node, |row| row.name.from);
         let x = self.merge_place().map_or(self.view.screen.x / 2.0, |at| at.x);
-        self.panel(x, left + clock + (ARROW + stage) * stages.len() as f64, &|| {
+        let stack_column = self.stack_column(expected);
+        let stacked = left + stack_column * sent.len() as f64;
+        self.panel(x, stacked + (ARROW + stage) * stages.len() as f64, &|| {
             self.write(&had, point(0.0, ROWS[0]), Font::Small, &palette.text, Align::Start);
             self.write(message, point(0.0, ROWS[1]), Font::Small, &palette.text, Align::Start);
-            self.stack([&own.before, sent], [*node, sender], left, column);
-            let mut from = left + clock;
+            self.stack([&own.before, sent], [*node, sender], left, stack_column);
+            let mut from = stacked;
             for (nth, (heading, counts, before, is_wrong)) in stages.iter().enumerate() {
-                let middle = left + clock + (ARROW + stage) * (nth + 1) as f64 - stage / 2.0;
+                let middle = stacked + (ARROW + stage) * (nth + 1) as f64 - stage / 2.0;
                 let (start, ink) =
                     (point(middle - clock / 2.0, y), if *is_wrong { &palette.danger } else { &palette.text });
                 self.write(heading, point(middle, y - HEIGHT - 2.0), Font::SmallStrong, ink, Align::Middle);

@@ -4,11 +4,11 @@ use super::Painter;
 use crate::axis::Axis;
 use crate::geometry::{Point, Rect, point};
 use crate::palette::Ink;
-use crate::ruler::MARKS;
+use crate::ruler::{MARKS, Ruler};
 use crate::spacetime::cone::Side;
 use crate::spacetime::history::Stretch;
 use crate::spacetime::rows::COLUMN;
-use crate::surface::Align;
+use crate::surface::{Align, Meaning};
 use crate::{Standing, marks, signs};
 use netsplit_analysis::picture::{Symbol, symbols};
 use netsplit_run::Selection;
@@ -23,6 +23,13 @@ impl Painter<'_> {
     pub(super) fn grid(&self) {
         if !self.view.is_large {
             self.ruler().grid_with(&self.field.scale.marks(self.view.axis(), MARKS));
+        }
+        // In an illustration, the cursor must not be taken for an arrow, or cross a label.
+        if self.view.is_timed_illustration() && self.view.axis() == Axis::Physical {
+            let x = self.surface.crisp(self.field.scale.x(self.view.cursor));
+            self.surface.begin_path();
+            self.surface.add_line(x, self.top(), x, self.bottom());
+            self.surface.stroke(&self.palette.line, 1.0);
         }
         let selected = match self.glance.selection {
             Some(Selection::Node(node)) => Some(node),
@@ -40,7 +47,8 @@ impl Painter<'_> {
             let lanes = &self.view.lanes;
             self.surface.begin_path();
             // Among steps, a tint of the whole lane would look like a past or a snapshot.
-            let height = if self.field.has_steps { lanes.height.min(MARKED) } else { lanes.height };
+            let is_narrow = self.field.has_steps || self.view.is_illustration;
+            let height = if is_narrow { lanes.height.min(MARKED) } else { lanes.height };
             self.surface.add_rect(self.left(), lanes.y(lane) - height / 2.0, self.right(), height);
             self.surface.opacity(0.07);
             self.surface.fill(&self.palette.accent);
@@ -68,7 +76,9 @@ impl Painter<'_> {
         let (place, window) = (|event| self.view.index.place_of(trace, event), self.field.scale.visible());
         let mut stretches: Vec<(NodeId, Stretch)> = Vec::new();
         for node in self.view.lanes.visible().filter_map(|lane| self.view.tracks.alone(lane)) {
-            stretches.extend(self.view.history.stretches(node, &place, window).map(|stretch| (node, stretch)));
+            // Standings are known only where somebody has watched, so a link would give another illustration.
+            let own = self.view.history.stretches(node, &place, window, !self.view.is_illustration);
+            stretches.extend(own.map(|stretch| (node, stretch)));
         }
         let up = |standing: Standing| {
             let known = stretches.iter().filter(|(_, s)| s.condition == Condition::Up);
@@ -93,8 +103,11 @@ impl Painter<'_> {
         self.surface.dashes(&[6.0, 3.0]);
         self.bars(stretches.iter().filter(|(_, s)| s.condition == Condition::Paused), &self.palette.plain, 1.5);
         self.surface.opacity(0.6);
-        let (dash, ink, weight) =
-            if self.field.has_steps { (5.0, &self.palette.danger, 1.5) } else { (1.0, &self.palette.down, 1.0) };
+        let (dash, ink, weight) = if self.field.has_steps || self.view.is_illustration {
+            (5.0, &self.palette.danger, 1.5)
+        } else {
+            (1.0, &self.palette.down, 1.0)
+        };
         self.surface.dashes(&[dash, 5.0]);
         self.bars(stretches.iter().filter(|(_, s)| s.condition == Condition::Down), ink, weight);
         self.surface.dashes(&[]);
@@ -252,7 +265,10 @@ impl Painter<'_> {
     pub(super) fn cursor(&self) {
         match self.view.axis() {
             _ if self.field.has_steps => self.ring_latest(),
-            Axis::Physical => self.ruler().cursor_at(self.view.cursor, self.field.scale.x(self.view.cursor)),
+            Axis::Physical => {
+                let bottom = if self.view.is_illustration { self.top() } else { self.bottom() };
+                Ruler { bottom, ..self.ruler() }.cursor_at(self.view.cursor, self.field.scale.x(self.view.cursor));
+            }
             Axis::Logical => {
                 self.stroke_steps(self.view.done, &self.palette.accent, 1.5);
                 self.ruler().told_cursor(self.view.cursor);
@@ -318,7 +334,9 @@ impl Painter<'_> {
             self.sign(alone, standing, sign);
         }
         let at = self.ruler().screen(sign);
-        self.surface.upright(|| self.surface.text(&name, at.x + 11.0, at.y, font, ink, Align::Start));
+        self.surface.standing_for(alone.map(Meaning::Node).as_slice(), || {
+            self.surface.upright(|| self.surface.text(&name, at.x + 11.0, at.y, font, ink, Align::Start));
+        });
     }
 
     /// How a node stands; or several discs for a group.

@@ -92,6 +92,7 @@ impl Painter<'_> {
     fn fades_future(&self) -> bool {
         self.glance.contrast.is_none()
             && self.view.printed.is_none()
+            && !self.view.is_timed_illustration()
             && self.view.pair.is_none()
             && !(self.field.has_steps && self.view.cone.is_some())
     }

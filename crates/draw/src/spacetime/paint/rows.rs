@@ -47,16 +47,20 @@ impl Painter<'_> {
         // The more there are, the fainter each.
         let strength = (150.0 / flights.len().max(1) as f64).sqrt().clamp(0.12, if hint { 0.3 } else { 0.8 });
         let width = if self.is_figure() && !self.view.is_busy() { 1.5 } else { 1.0 };
+        // Beside the subject of a note, the other messages stand back.
+        let stands_back = !self.view.told_flights.is_empty();
+        let strength = if stands_back { strength.min(0.5) } else { strength };
         let is_minor = |flight: &&Flight| self.view.is_minor(flight, self.field.trace);
         self.surface.opacity(strength.min(0.22));
         self.flight_lines(flights.iter().filter(is_minor), &self.palette.muted, 1.0);
         for shape in [Shape::Reply, Shape::Request, Shape::Client] {
-            let is_bold = width > 1.0 && shape != Shape::Reply;
+            let is_bold = width > 1.0 && (shape != Shape::Reply || self.view.is_illustration);
             let ink = if is_bold { &self.palette.text } else { &self.palette.muted };
             let these = || flights.iter().filter(move |it| it.shape == shape && it.end != End::Cross && !is_minor(it));
             self.surface.opacity(strength);
-            // Answers are dashed where there is room to see it.
-            self.surface.dashes(if shape == Shape::Reply && headed { &[4.0, 2.5] } else { &[] });
+            // Answers are dashed where there is room to see it. In an illustration, dashes mean that a message is still on its way.
+            let is_dashed = shape == Shape::Reply && headed && !self.view.is_illustration;
+            self.surface.dashes(if is_dashed { &[4.0, 2.5] } else { &[] });
             self.flight_lines(these(), ink, if is_bold { width } else { 1.0 });
             self.surface.dashes(&[]);
             if headed {
@@ -99,7 +103,7 @@ impl Painter<'_> {
         for flight in flights {
             let along = flight.to.minus(self.view.detour(flight).unwrap_or(flight.from)).unit();
             match flight.end {
-                End::Open if self.field.has_steps => {
+                End::Open if self.field.has_steps || self.view.is_illustration => {
                     signs::arrow_head(self.surface, flight.to.plus(along.times(3.0)), along, size)
                 }
                 End::Open => open.push(flight.to),
@@ -115,8 +119,13 @@ impl Painter<'_> {
     }
 
     fn crosses(&self, headed: bool) {
+        let size = match headed {
+            true if self.view.is_illustration => 5.0,
+            true => 3.5,
+            false => 2.0,
+        };
         let lost = self.view.rows.flights.iter().filter(|flight| flight.end == End::Cross);
-        marks::lost(self.surface, self.palette, lost.map(|flight| flight.to), if headed { 3.5 } else { 2.0 });
+        marks::lost(self.surface, self.palette, lost.map(|flight| flight.to), size);
     }
 
     /// In a textbook starting is no event, so a lane begins with its numbers alone.
@@ -132,7 +141,7 @@ impl Painter<'_> {
         // In the large diagram, a request has a bar to tell it from other events.
         let sort = |dot: &Dot| match dot.sort {
             Sort::Client if self.view.is_large => Sort::Usual,
-            Sort::Timer if self.field.has_steps => Sort::Usual,
+            Sort::Timer if self.field.has_steps || self.view.is_illustration => Sort::Usual,
             other => other,
         };
         if dots.len() <= ROOMY {

@@ -34,7 +34,7 @@ impl Painter<'_> {
             (Emphasis::Minor, &palette.line_strong, 0.75, &[3.0, 3.0]),
             (Emphasis::Lost, &palette.muted, 1.5, &[]),
             (Emphasis::Plain, &palette.muted, 1.5, &[]),
-            (Emphasis::LaterMarker, &palette.differs, 1.0, DASHED),
+            (Emphasis::LaterMarker, &palette.differs, 1.25, DASHED),
             (Emphasis::Marker, &marker, 2.25, DASHED),
             (Emphasis::Explained, &palette.text, 2.25, &[]),
             (Emphasis::InTransit, &palette.text, 2.5, &[]),
@@ -51,7 +51,8 @@ impl Painter<'_> {
             .collect();
         for (emphasis, ink, width, dashes) in looks {
             let these = || flights.iter().filter(|it| it.0 == emphasis).map(|it| it.1);
-            surface.dashes(dashes);
+            // Beside the subject of a note, dashes would mean that a marker is still on its way.
+            surface.dashes(if self.view.is_illustration && emphasis != Emphasis::Minor { &[] } else { dashes });
             self.flight_lines(these(), ink, width);
             surface.dashes(&[]);
             if emphasis == Emphasis::Lost {

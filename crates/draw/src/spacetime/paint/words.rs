@@ -1,10 +1,10 @@
 //! Paints the label of the hovered item, the stamps of events, and the labels of messages.
 
 use super::Painter;
-use crate::geometry::{Rect, point};
+use crate::geometry::{Point, Rect, point};
 use crate::phrase::HEIGHT;
 use crate::scale::time_text;
-use crate::spacetime::area::NAMES;
+use crate::spacetime::area::{Area, NAMES};
 use crate::spacetime::flight::End;
 use crate::spacetime::labels::{Label, Subject};
 use crate::surface::Align;
@@ -15,6 +15,9 @@ use netsplit_protocols::label;
 use netsplit_run::Capabilities;
 use netsplit_sim::trace::What;
 use netsplit_sim::{EventId, MsgId, NodeId};
+
+/// The diameter of the ring round a wrong event, in pixels.
+const WRONG_RING: f64 = 18.0;
 
 impl Painter<'_> {
     /// The moment under the pointer, or what lies there in words.
@@ -134,11 +137,17 @@ impl Painter<'_> {
         self.surface.stroke(&self.palette.line_strong, 1.0);
     }
 
-    /// Marks the names of the nodes that a lesson says are wrong.
+    /// Marks the nodes that a lesson says are wrong: in an illustration at their latest events, and elsewhere at their names.
     pub(super) fn wrong_nodes(&self) {
         let (view, lanes) = (self.view, &self.view.lanes);
-        for (node, word) in &self.glance.now.wrong {
+        for mark @ (node, word) in &self.glance.now.wrong {
             let Some(lane) = view.tracks.lane(*node).filter(|lane| lanes.shows(*lane)) else { continue };
+            if view.is_illustration
+                && let Some(dot) = view.rows.dots.iter().rfind(|it| it.id.0 < view.done && it.at.y == lanes.y(lane))
+            {
+                self.wrong_event(dot.at, mark);
+                continue;
+            }
             let across = if view.showing.vertical { lanes.height - 8.0 } else { HEIGHT.min(lanes.height) };
             let (middle, size) = (point(self.left() / 2.0, lanes.y(lane)), point(self.left() - 10.0, across));
             let name = Rect { middle: view.turned(middle), size: view.turned(size) };
@@ -146,8 +155,28 @@ impl Painter<'_> {
             self.surface.round_rect(name.grown(3.5), 9.0);
             let is_free = |tag: Rect| !view.labels.iter().any(|label| label.is_under(tag));
             let place = wrong::place(name, word, room, &is_free).or_else(|| wrong::place(name, word, room, &|_| true));
-            wrong::paint(self.surface, self.palette, name.grown(3.5), word, place);
+            wrong::paint(self.surface, self.palette, mark, name.grown(3.5), place);
         }
+    }
+
+    fn wrong_event(&self, at: Point, mark @ (_, word): &(NodeId, String)) {
+        let view = self.view;
+        let ring = Rect { middle: view.turned(at), size: point(WRONG_RING, WRONG_RING) };
+        let room = Rect::between(view.turned(point(self.left(), self.top())), view.turned(view.size));
+        let hides_no_label = |tag: Rect| !view.labels.iter().any(|label| label.is_under(tag.grown(2.0)));
+        let is_free = |tag: Rect| {
+            let area = Area { least: tag.grown(3.0).corner(), most: tag.grown(3.0).at(1.0, 1.0) };
+            hides_no_label(tag)
+                && !view.arrows().any(|it| area.is_crossed(view.turned(it.from), view.turned(it.to)))
+                && !view.rows.dots.iter().any(|it| area.holds(view.turned(it.at)))
+        };
+        // Further from the ring, a tag can pass the event's own stamp.
+        let tests: [&dyn Fn(Rect) -> bool; 3] = [&is_free, &hides_no_label, &|_| true];
+        let place = tests.into_iter().find_map(|test| {
+            [3.0, 16.0, 30.0].into_iter().find_map(|away| wrong::place(ring.grown(away), word, room, test))
+        });
+        self.surface.disc(ring.middle.x, ring.middle.y, WRONG_RING / 2.0);
+        wrong::paint(self.surface, self.palette, mark, ring, place);
     }
 
     /// The name of a node above each entry of a vector.
