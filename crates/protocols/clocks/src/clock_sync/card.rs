@@ -1,5 +1,6 @@
 //! What the picture shows: the running clock of each node, and the measurement that it goes by.
 
+use super::client::Sample;
 use super::{Client, Msg, Nanos, Op, Ret, Server};
 use crate::card::CLOCK;
 use netsplit_sim::Time;
@@ -15,8 +16,17 @@ pub(super) fn client(client: &Client, machine: Time) -> Card {
         Row::new(CLOCK, [time(shown)]),
         Row::new(words("set by", "依据"), source),
         Row::new(words("ahead", "超前"), ahead.map(|ahead| distance('+', ahead))),
+        Row::new(words("round trip", "往返时间"), best.map(|it| time(it.round_trip.0))),
+        Row::new(words("estimate", "估计"), best.map(|it| estimate(client, it))),
     ])
     .with_requests()
+}
+
+/// The server's time, plus the answer's assumed age.
+fn estimate(client: &Client, sample: &Sample) -> Item {
+    let age = client.settings().half(sample.round_trip);
+    let (answer, sum) = (sample.estimate.saturating_sub(age) / 1_000_000, sample.estimate / 1_000_000);
+    Item::number(format_args!("{answer} + {} = {sum} ms", sum - answer))
 }
 
 /// A Berkeley server also shows how far each clock was ahead of its own.
