@@ -176,6 +176,20 @@ fn every_own_picture_is_laid_out_without_overlaps_and_keeps_its_kind() {
 }
 
 #[test]
+fn on_a_ruler_no_edge_of_a_bar_cuts_a_label() {
+    let mut session = open_unhashed(gallery::find("lock/intro").unwrap()).unwrap();
+    for millis in (40..460).step_by(20) {
+        session.advance(Time(millis * 1_000_000), u32::MAX);
+        let view = laid_out(&*session, (1068.0, 558.0), Language::En);
+        let scene = view.scene.as_ref().unwrap();
+        for (bar, label) in scene.boxes().flat_map(|bar| scene.labels().map(move |label| (bar, label.grown(-1.0)))) {
+            let is_inside = bar.contains(label.corner()) && bar.contains(label.at(1.0, 1.0));
+            assert!(is_inside || !bar.overlaps(label), "at {millis} ms: {bar:?} cuts {label:?}");
+        }
+    }
+}
+
+#[test]
 fn above_a_story_on_a_phone_the_lanes_of_phases_have_room_for_their_names() {
     let has_phases =
         |it: &dyn Session| own(it, &mut Default::default()).is_some_and(|it| matches!(it.body, Body::Phases(_)));

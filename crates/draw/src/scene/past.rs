@@ -6,7 +6,7 @@ use netsplit_analysis::picture::{Request, Throughput, previous_requests, request
 use netsplit_protocols::picture::{Body, Gauge, Picture, Ruler};
 use netsplit_sim::card::Row;
 use netsplit_sim::trace::MessageRow;
-use netsplit_sim::{EventId, NodeId, Time};
+use netsplit_sim::{EventId, InterventionKind, NodeId, Time};
 use netsplit_teaching::lesson::subject::Acts;
 use std::ops::Range;
 
@@ -53,7 +53,7 @@ impl Past {
         let row = |request: &Request| request_row(request, glance.now.cursor().time, glance.asked);
         past.requests = vec![[None, None]; session.names().len()];
         for (place, all) in [&previous_requests(session, &current), &current].into_iter().enumerate() {
-            for request in all {
+            for request in all.iter().filter(|it| !is_forgotten(it, glance)) {
                 past.requests[request.node.index()][place] = Some(row(request));
             }
         }
@@ -73,6 +73,17 @@ impl Past {
         }
         past
     }
+}
+
+/// Whether its node has restarted before the answer. Beside that node, the request would seem to be in its memory.
+fn is_forgotten(request: &Request, glance: &Glance) -> bool {
+    let (trace, events) = (glance.session.trace(), glance.session.cursor().events);
+    let mut faults = trace.faults().iter().take_while(|it| it.event.0 < events);
+    request.answer.is_none()
+        && faults.any(|fault| {
+            let is_later = || trace.event(fault.event).is_some_and(|row| row.at > request.invoked);
+            fault.kind == InterventionKind::Restart && fault.aim.nodes.contains(&request.node) && is_later()
+        })
 }
 
 /// Arrows would hide the offsets of many lanes.

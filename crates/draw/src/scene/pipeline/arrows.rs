@@ -6,7 +6,7 @@ use crate::scene::Scene;
 use crate::scene::setting::Setting;
 use crate::scene::shape::{Colour, Pen, Shape};
 use crate::surface::Align;
-use netsplit_protocols::picture::{Emphasis, PipelineArrow};
+use netsplit_protocols::picture::{Emphasis, Pipeline, PipelineArrow};
 use netsplit_sim::{Bilingual, NodeId};
 use netsplit_teaching::lesson::Subject;
 
@@ -31,10 +31,10 @@ struct Path<'a> {
 }
 
 /// Call it last: the arrows go behind all other shapes, and their labels where room is left.
-pub(super) fn lay_out(arrows: &[PipelineArrow], has_queues: bool, setting: &Setting, scene: &mut Scene) {
-    let mut paths: Vec<Path> = arrows.iter().filter_map(|arrow| Path::of(arrow, setting, scene)).collect();
+pub(super) fn lay_out(pipeline: &Pipeline, has_queues: bool, setting: &Setting, scene: &mut Scene) {
+    let mut paths: Vec<Path> = pipeline.arrows.iter().filter_map(|arrow| Path::of(arrow, setting, scene)).collect();
     if let Some(subject) = setting.subject.filter(|it| !it.acts.is_empty()) {
-        paths.retain(|path| path.stays_beside(subject, arrows, has_queues));
+        paths.retain(|path| path.stays_beside(subject, pipeline, has_queues));
         for path in paths.iter_mut().filter(|path| path.pen == COPIES) {
             path.pen = PLAIN;
         }
@@ -122,13 +122,12 @@ impl<'a> Path<'a> {
 
     /// Beside the acts of a note, most arrows would look like further messages. Those stay that show how the nodes are
     /// connected: in a chain, or through a balancer before their queues.
-    fn stays_beside(&self, subject: &Subject, all: &[PipelineArrow], has_queues: bool) -> bool {
-        let PipelineArrow { from, to, ref label, emphasis } = *self.arrow;
+    fn stays_beside(&self, subject: &Subject, pipeline: &Pipeline, has_queues: bool) -> bool {
+        let PipelineArrow { from, to, emphasis, .. } = *self.arrow;
         if subject.messages().any(|it| [(from, to), (to, from)].contains(&(it.row.name.from, it.row.name.to))) {
             return false;
         }
-        let is_only_one = all.iter().filter(|it| it.from == from).count() == 1;
-        let is_of_chain = self.is_in_stage && is_only_one && label.en.is_empty();
+        let is_of_chain = self.is_in_stage && !pipeline.stations.iter().any(|it| it.leads);
         has_queues || is_of_chain || emphasis == Emphasis::Alarm
     }
 }

@@ -84,7 +84,7 @@ pub(super) fn lay_out(pipeline: &Pipeline, room: Rect, setting: &Setting, scene:
         let frames = [layout.first_of_two(room), between(room, last, room.at(1.0, 0.0).x)];
         arrows::between_frames(frames.map(|it| it.grown(6.0)), setting.lang.either(label), setting, scene);
     } else {
-        arrows::lay_out(&pipeline.arrows, has_queues, setting, scene);
+        arrows::lay_out(pipeline, has_queues, setting, scene);
     }
 }
 
@@ -211,7 +211,8 @@ impl<'a> Layout<'a> {
                 // The seat does not depend on how many labels there are, so nothing jumps.
                 let lift = if self.pipeline.has_curve { 0.0 } else { ((row.size.y - SEAT) / 2.0).clamp(0.0, LINE) };
                 let seat = self.seat(*node, row.middle.minus(point(0.0, lift)), row);
-                let top = seat.at(0.5, 1.0).plus(point(0.0, if self.pipeline.has_curve { GAP } else { 0.0 }));
+                let has_room_for_halo = row.size.y >= SEAT + GAP + 3.0 * LINE;
+                let top = seat.at(0.5, 1.0).plus(point(0.0, if has_room_for_halo { GAP } else { 0.0 }));
                 let lines = self.lines(*node, row.size.x, row.at(0.5, 1.0).y - top.y);
                 self.write(lines, top.plus(point(0.0, LINE / 2.0)), Align::Middle);
             }
