@@ -68,7 +68,9 @@ impl ClusterView {
         if self.detail == Detail::Discs && self.topology == Topology::Mesh {
             // Straight, it would run through the discs between its ends, in a row or round the circle.
             let right = end.middle.minus(start.middle).unit().right();
-            bend += BOW.copysign(self.room().middle.minus(start.middle).dot(right));
+            bend += BOW
+                .min(0.5 * start.middle.distance(end.middle))
+                .copysign(self.room().middle.minus(start.middle).dot(right));
         }
         let lane = Lane::middle_line(start, end, bend);
         // It ends before the break of a cut link.

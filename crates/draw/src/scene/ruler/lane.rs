@@ -12,7 +12,7 @@ use crate::surface::Align;
 use netsplit_analysis::picture::tone;
 use netsplit_protocols::picture::{Emphasis, Gauge, Interval, Lane, Ruler};
 use netsplit_sim::card::{Item, Words, text, words};
-use netsplit_sim::{Span, Time, told};
+use netsplit_sim::{NodeId, Span, Time, told};
 
 /// The height of a bar where there is room, in pixels.
 const BAR: f64 = 28.0;
@@ -170,10 +170,13 @@ impl LaneLayout<'_> {
         }
     }
 
-    /// Names the line that a curve rises to, at its right end.
+    /// Names the line that a curve rises to: in the future if there is room, or else at its left end.
     fn add_limit(&self, limit: &Item, labels: &mut Labels) {
         let phrase = self.setting.phrase(limit.parts(), f64::INFINITY);
-        let at = self.gauge_rect().at(1.0, 0.0).minus(point(PADDING, 0.0));
+        let (left, right) = (self.gauge_rect().corner(), self.gauge_rect().at(1.0, 0.0));
+        let has_room = self.scale.x(self.ruler.now) + phrase.width + INSET <= right.x;
+        let x = if has_room { right.x - PADDING } else { left.x + PADDING + phrase.width };
+        let at = point(x, right.y);
         if self.rect.size.y >= 2.0 * HEIGHT {
             labels.place(Shape::phrase(phrase, at, Align::End), Some(Colour::Surface));
         }
@@ -231,14 +234,24 @@ impl LaneLayout<'_> {
         let words = text(&verdict.label, self.setting.names);
         let item = if verdict.emphasis == Emphasis::Alarm { Item::No(words) } else { Item::Refusal(words) };
         let (phrase, x) = (self.setting.phrase(&[item], f64::INFINITY), self.scale.x(verdict.from));
+        // It stands on the side that the arrow comes from, or it would seem to answer another.
+        let sender = self.sender_of(verdict.from);
         let away = (self.track(1).size.y + HEIGHT) / 2.0 + 3.0;
-        let places = [-away, away].map(|dy| self.baseline() + dy).into_iter().flat_map(|y| {
-            let sides = [(x + 2.0 * INSET, Align::Start), (x - 2.0 * INSET, Align::End)];
-            sides.map(|(x, align)| Shape::phrase(phrase.clone(), point(x, y), align))
-        });
+        let is_from_below =
+            self.ruler.lanes.iter().skip_while(|it| it.node != self.lane.node).any(|it| Some(it.node) == sender);
+        let y = self.baseline() + if is_from_below { away } else { -away };
+        let sides = [(x + 2.0 * INSET, Align::Start), (x - 2.0 * INSET, Align::End)];
+        let places = sides.map(|(x, align)| Shape::phrase(phrase.clone(), point(x, y), align));
         if self.holds_labels() {
-            labels.place_any(&Vec::from_iter(places), Some(Colour::Surface));
+            labels.place_any(&places, Some(Colour::Surface));
         }
+    }
+
+    /// Who sent the message that arrived at this time.
+    fn sender_of(&self, time: Time) -> Option<NodeId> {
+        let told = self.setting.subject.into_iter().flat_map(|subject| subject.messages()).map(|it| &it.row);
+        let mut all = told.chain(&self.setting.past.arrivals);
+        all.find(|row| row.name.to == self.lane.node && row.ends == time).map(|row| row.name.from)
     }
 
     /// The range of a clock is red if true time lies outside it.
@@ -384,6 +397,9 @@ impl LaneLayout<'_> {
             let items = if self.is_request(bar) { &bar.label[..1] } else { &bar.label[shorter..] };
             if self.inside(&grey(items), rect, labels) {
                 return;
+            }
+            if self.is_request(bar) && self.at_side(&grey(items), left, others, labels) {
+                return labels.tie(rect.edge_toward(left.0), left.0, Colour::StrongLine);
             }
         }
     }
