@@ -28,15 +28,9 @@ fn each_intro_ends_on_its_point() {
     says(
         "paxos/intro",
         120,
-        &[
-            "n3 must propose A, not B",
-            "lost from n1 to n3",
-            "n3 2 of 3 promises takes A (pending)",
-            "A chosen",
-            "n1 is down",
-        ],
+        &["n3 must propose A, not B", "lost from n1 to n3", "n3 2 of 3 promises takes A", "A chosen", "n1 is down"],
     );
-    says("pbft/intro", 60, &["n4 lies to n1", "n1 3 of 4 votes x=2", "c1 ok"]);
+    says("pbft/intro", 60, &["n4 lies to n1", "n1 3 of 4 votes x=2", "c1 2 of 4 replies ok"]);
     says("two-phase-commit/intro", 90, &["c1 3 of 3 yes votes", "lost from c1 to p3", "p3 x=2 commit"]);
     says(
         "three-phase-commit/intro",
@@ -50,7 +44,11 @@ fn each_intro_ends_on_its_point() {
         330,
         &["n2 suspects n3 and", "indirect ping: 0 of 1 arrived; lost from n1 to n3", "n1 suspects n3"],
     );
-    says("ben-or/intro", 75, &["Coins have broken the tie", "p2 tosses 1", "p2 tosses 0", "p1 0 decided"]);
+    says(
+        "ben-or/intro",
+        75,
+        &["Coins have broken the tie", "p2 tosses 1", "p2 tosses 0", "p1 2 of 3 proposals 0 decided"],
+    );
     says("multi-paxos/intro", 420, &["prepare: 3 of 3 arrived", "Slot 1", "Slot 4", "r1 x=4"]);
 }
 
@@ -76,7 +74,7 @@ fn a_duel_a_blocked_commit_and_a_violation_are_told() {
     says("paxos/duel", 480, &["nothing is chosen", "n1 wants red", "n2 wants blue", "outbid"]);
     says("two-phase-commit/blocked", 1_400, &["decision: 0 of 0 arrived; c1 is down; p1 blocked"]);
     says("paxos/quorum-of-half", 1_000, &["Two values are chosen"]);
-    says("ben-or/decides-at-f", 1_000, &["Both 0 and 1 are decided", "p3 1 decided"]);
+    says("ben-or/decides-at-f", 1_000, &["Both 0 and 1 are decided", "p3 1 of 4 proposals 1 decided"]);
 }
 
 #[test]

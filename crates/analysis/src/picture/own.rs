@@ -8,13 +8,20 @@ use super::ruler_history::{self, RulerHistory};
 use netsplit_protocols::picture::{Body, Phases, Picture, PictureKind};
 use netsplit_run::Session;
 use netsplit_run::open::open_unhashed;
-use netsplit_sim::{NodeId, Time};
+use netsplit_sim::{MsgId, NodeId, Time};
 
 /// What a picture has read of a run's past.
 #[derive(Default)]
 pub struct PictureHistory {
     ruler: RulerHistory,
     phases: PhaseHistory,
+}
+
+impl PictureHistory {
+    /// Names the messages that a note tells of. The phases keep them, with their columns and rounds.
+    pub fn keep_messages(&mut self, messages: Vec<MsgId>) {
+        self.phases.told = messages;
+    }
 }
 
 /// The protocol's own picture at the cursor. Nothing if it has none, or if all nodes have crashed.

@@ -7,12 +7,14 @@ use netsplit_protocols::picture::{Body, Column, PhaseArrow, Phases, Picture, Pro
 use netsplit_run::{MailNow, Session};
 use netsplit_sim::card::Item;
 use netsplit_sim::trace::{EventRow, Fate};
-use netsplit_sim::{Condition, EventId, InterventionKind, NodeId, Time, told};
+use netsplit_sim::{Condition, EventId, InterventionKind, MsgId, NodeId, Time, told};
 use netsplit_text::{CollectMap, SharedSort};
 use std::collections::BTreeSet;
 
 /// After a jump so many events are replayed, and more only if no round begins among them.
 const REPLAYED: u32 = 2_000;
+/// Of the messages that repeat one before them, those among the last so many of a column stay, because a note may tell of them.
+const RECENT: usize = 48;
 /// The whole way of a message.
 const WAY: u64 = 1_000;
 
@@ -22,6 +24,8 @@ pub(super) struct PhaseHistory {
     /// How many events have been read, and the last of them. If that is another one, so is the run.
     read: (u32, Option<EventRow>),
     phases: Phases,
+    /// The messages that a note tells of.
+    pub told: Vec<MsgId>,
 }
 
 impl PhaseHistory {
@@ -32,18 +36,18 @@ impl PhaseHistory {
         self.catch_up(recording);
         if let Some(latest) = self.phases.current() {
             picture.caption = latest.caption.clone();
-            let wanted: Vec<u32> = latest.related.iter().copied().chain([latest.number]).collect();
+            let is_told = |round: &&Round| round.columns.iter().any(|column| has_any(column, &self.told));
+            let mut wanted = Vec::new();
+            for round in self.phases.rounds.iter().filter(is_told).chain([latest]) {
+                wanted.extend(round.related.iter().copied().chain([round.number]));
+            }
             let rounds = self.phases.rounds.iter().filter(|it| wanted.contains(&it.number));
             shown.rounds = rounds.cloned().collect();
         } else if let Some(blank) = &self.phases.blank {
             picture.caption = blank.caption.clone();
             shown.rounds = vec![blank.clone()];
         }
-        for item in shown.states.values_mut().flatten().flat_map(|row| &mut row.items) {
-            if let Item::Value(value) = item {
-                value.settled |= self.phases.settled.contains(&value.text);
-            }
-        }
+        settle(shown, &self.phases.settled);
         add_progress(&mut shown.rounds, recording, now);
         for round in &mut shown.rounds {
             round.columns.retain(|it| !(it.is_optional && it.arrows.is_empty() && it.marks.is_empty()));
@@ -53,7 +57,7 @@ impl PhaseHistory {
         let down: Vec<NodeId> =
             session.nodes().iter().filter(|it| it.condition == Condition::Down).map(|it| it.id).collect();
         let is_by_hand = recording.trace().is_by_hand(session.cursor().events);
-        shown.rounds.iter_mut().for_each(|round| simplify(round, is_by_hand, &down, &mut in_vain));
+        shown.rounds.iter_mut().for_each(|round| simplify(round, is_by_hand, &down, &self.told, &mut in_vain));
         shown.roles = self.phases.roles.clone();
         shown.lanes = (0..session.names().len() as u16).map(NodeId).collect();
         shown.lanes.shared_sort_by_key(|node| !is_client(session, *node));
@@ -86,20 +90,48 @@ impl PhaseHistory {
         let last = self.read.1.map_or(Time::ZERO, |it| it.at);
         for column in self.phases.rounds.iter_mut().flat_map(|it| &mut it.columns) {
             let mut seen = BTreeSet::new();
+            let recent = column.arrows.get(column.arrows.len().saturating_sub(RECENT)).map(|it| it.id);
             column.arrows.retain(|it| {
                 let end = trace.message(it.id).and_then(|row| ending(row.fate, events).filter(|_| row.ends < last));
-                end.is_none() || seen.insert((it.name.from, it.name.to, it.is_lie, it.is_refusal, end))
+                end.is_none()
+                    || seen.insert((it.name.from, it.name.to, it.is_lie, it.is_refusal, end))
+                    || Some(it.id) >= recent
             });
         }
     }
 }
 
-/// Leaves out folded columns, what a liar has counted, and repeated messages to a node that is down: each kind of round
-/// shows a sender's first.
+fn has_any(column: &Column, messages: &[MsgId]) -> bool {
+    messages.iter().any(|id| column.arrows.iter().any(|it| it.id == *id))
+}
+
+/// Makes settled values solid wherever they stand, so that a value has one look.
+fn settle(phases: &mut Phases, settled: &[String]) {
+    if settled.is_empty() {
+        return;
+    }
+    let mut lists: Vec<&mut Vec<Item>> = phases.states.values_mut().flatten().map(|row| &mut row.items).collect();
+    for round in &mut phases.rounds {
+        lists.push(&mut round.title);
+        for column in &mut round.columns {
+            lists.extend(column.marks.values_mut().map(|it| &mut it.items));
+            lists.extend(column.arrows.iter_mut().map(|it| &mut it.items));
+        }
+    }
+    for item in lists.into_iter().flatten() {
+        if let Item::Value(value) = item {
+            value.settled |= settled.contains(&value.text);
+        }
+    }
+}
+
+/// Leaves out folded columns, what a liar has counted, and repeated messages: a column has one of each kind on a link, and
+/// each kind of round shows only a sender's first to a node that is down. What a note has `told` stays.
 fn simplify(
     round: &mut Round,
     is_by_hand: bool,
     down_now: &[NodeId],
+    told: &[MsgId],
     in_vain: &mut BTreeSet<(Option<&'static str>, NodeId, NodeId)>,
 ) {
     let kind = round.keys.first().map(|it| it.0);
@@ -112,16 +144,21 @@ fn simplify(
         .collect();
     for Column { arrows, marks, down, .. } in &mut round.columns {
         in_vain.retain(|(.., to)| down.contains(to));
+        let mut seen = BTreeSet::new();
         arrows.retain(|it| {
+            let has_ended = !matches!(it.progress, Progress::InFlight(_));
+            let is_repeated =
+                has_ended && !seen.insert((it.name.from, it.name.to, it.is_lie, it.is_refusal, it.progress));
             // Its receiver has restarted, so this one is not in vain.
             let may_arrive = matches!(it.progress, Progress::InFlight(_)) && !down_now.contains(&it.name.to);
-            !down.contains(&it.name.to) || may_arrive || in_vain.insert((kind, it.name.from, it.name.to))
+            let is_news = !down.contains(&it.name.to) || may_arrive || in_vain.insert((kind, it.name.from, it.name.to));
+            (is_news && !is_repeated) || told.contains(&it.id)
         });
         marks.retain(|node, mark| mark.count.is_none() || !liars.contains(node));
     }
     // By hand, old messages may wait for ever, and the inboxes show them.
     let travels = |arrow: &PhaseArrow| !is_by_hand && matches!(arrow.progress, Progress::InFlight(_));
-    round.columns.retain(|it| !it.is_folded || it.arrows.iter().any(travels));
+    round.columns.retain(|it| !it.is_folded || has_any(it, told) || it.arrows.iter().any(travels));
 }
 
 /// How a message ends, unless it arrives after so many events.
@@ -173,5 +210,20 @@ fn add_outages(rounds: &mut [Round], recording: &dyn AnyRecording, now: Time) {
             it.name.from == node || (it.name.to == node && it.progress == Progress::Arrived)
         };
         column.down.retain(|node| !column.arrows.iter().any(|it| takes_part(*node, it)));
+    }
+    // A node that is down does nothing, so it has crashed after its last mark.
+    for round in rounds {
+        let mut marked_later = Vec::new();
+        for column in round.columns.iter_mut().rev() {
+            marked_later.retain(|node| column.down.contains(node));
+            marked_later.extend(
+                column
+                    .marks
+                    .iter()
+                    .filter(|(node, it)| !it.items.is_empty() && column.down.contains(node))
+                    .map(|(node, _)| *node),
+            );
+            column.down.retain(|node| !marked_later.contains(node));
+        }
     }
 }

@@ -71,6 +71,17 @@ impl Backdrop for ClusterView {
 }
 
 impl ClusterView {
+    /// The box that hides an arrow. Beside the disc above a large figure, there is nothing that could.
+    fn solid_part(&self, node: NodeId) -> Option<Rect> {
+        let rect = self.rect(node)?;
+        let is_large = self.cards.nodes.get(node.index()).is_some_and(|data| data.is_large);
+        if self.scene.is_some() || !is_large || self.form(node) != Some(Form::Figure) {
+            return Some(rect);
+        }
+        let width = self.texts.get(node.index())?.symbol_width;
+        Some(Rect { size: point(width, rect.size.y), ..rect })
+    }
+
     /// What a message says, if the picture needs that in another form.
     fn fitted_to_picture(&self, message: &Message, glance: &Glance) -> Option<Said> {
         let mut said = glance.now.subject()?.acts.iter().find_map(|acts| match &acts.what {

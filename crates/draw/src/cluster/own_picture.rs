@@ -24,6 +24,8 @@ impl ClusterView {
 
     /// Lays the picture out at the cursor. The cards must have been read.
     pub(super) fn read_scene(&mut self, glance: &Glance) {
+        let told = glance.now.subject().into_iter().flat_map(|subject| subject.messages());
+        self.history.keep_messages(told.map(|it| it.id).collect());
         let mut picture = of_kind(glance.session, self.kind, &mut self.history);
         let mut logs = picture
             .is_none()

@@ -77,6 +77,8 @@ pub(crate) struct Scene {
     pub wordings: Vec<(MsgId, Phrase)>,
     /// The places of a subject's events, if it has a time axis.
     pub events: Vec<(EventId, Rect)>,
+    /// The boxes on its lanes. The labels of a subject keep off them.
+    pub marks: Vec<Rect>,
     /// Where a click means a node, beside its seat.
     pub targets: Vec<(NodeId, Rect)>,
     /// The place of the tag on a wrong node, if the layout decides that. Without a place it has only its outline.

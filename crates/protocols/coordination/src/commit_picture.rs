@@ -20,6 +20,7 @@ const YES_VOTES: Words = words("yes votes", "赞成票");
 const COMMIT: Words = words("commit", "提交");
 const ABORT: Words = words("abort", "中止");
 const BLOCKED: Words = words("blocked", "阻塞");
+const TAKES_OVER: Words = words("takes over", "接管");
 const TRANSACTION: &str = "transaction";
 const TERMINATION: &str = "termination";
 
@@ -34,6 +35,8 @@ pub enum Message<'a> {
     Prepare(&'a Text, &'a Text),
     Vote(bool),
     Decision(Outcome),
+    /// A participant says which state it is in.
+    Tell(Words),
     /// It carries nothing, and belongs in this column.
     Plain(Words),
 }
@@ -99,6 +102,7 @@ impl Columns {
             Message::Vote(true) => (VOTE, vec![Item::yes(words("yes", "赞成"))], false),
             Message::Vote(false) => (VOTE, vec![Item::word(words("no", "反对"))], true),
             Message::Decision(outcome) => (DECISION, vec![decision(outcome)], outcome == Outcome::Aborted),
+            Message::Tell(state) => (TELL, vec![Item::word(state)], false),
             Message::Plain(name) => (name, Vec::new(), false),
         };
         let (first, second) = (key(TRANSACTION, txn), key(TERMINATION, txn));
@@ -108,15 +112,11 @@ impl Columns {
         }
         let Some(round) = phases.round(first) else { return };
         let coordinator = round.columns[0].arrows.first().map(|it| it.name.from);
-        let (number, write) = (round.number, first_value(&round.title).cloned());
         if name == VOTE && is_refusal && !sent.lie {
             mark(round, PREPARE, sent.name.from, items.clone());
         }
         if name == ASK && phases.round(second).is_none() {
-            let title = [Item::word(words("Recovery of", "恢复"))].into_iter().chain(write.map(Item::from)).collect();
-            let round = phases.begin(vec![second], title, self.termination);
-            round.related = vec![number];
-            round.columns.iter_mut().for_each(|it| it.is_optional = it.name != DECISION);
+            self.begin_recovery(phases, txn, words("Recovery of", "恢复"));
         }
         // Without a pre-commit, only the coordinator counts acknowledgements.
         if name == ACK && !self.transaction.contains(&PRE_COMMIT) && Some(sent.name.to) != coordinator {
@@ -127,15 +127,37 @@ impl Columns {
             Some((round, ..)) if round.keys[0].1 == first.1 => round.keys.contains(&second),
             _ => Some(sent.name.from) != coordinator && name != VOTE && phases.round(second).is_some(),
         };
-        if name == PRE_COMMIT
-            && Some(sent.name.from) != coordinator
+        if name == TELL
             && let Some(round) = phases.round(second)
         {
-            mark(round, TELL, sent.name.from, vec![Item::word(words("takes over", "接管"))]);
+            round.start.entry(sent.name.from).or_default().items.clone_from(&items);
         }
         if let Some(column) = phases.round(if is_second { second } else { first }).and_then(|it| column(it, name)) {
             column.send(sent, items, is_refusal);
         }
+    }
+
+    /// Marks a participant that finishes the latest recovery in the coordinator's place.
+    pub fn take_over(&self, phases: &mut Phases, node: NodeId) {
+        let is_open = |it: &&mut Round| it.keys[0].0 == TERMINATION && !it.is_over;
+        let Some(round) = phases.rounds.iter_mut().rfind(is_open) else { return };
+        let txn = OpId(round.keys[0].1 as u32);
+        // In one round, it would seem to come before the decision of the other side of a partition.
+        if column(round, DECISION).is_some_and(|it| !it.marks.is_empty()) {
+            self.begin_recovery(phases, txn, words("Second recovery of", "再次恢复"));
+        }
+        if let Some(round) = phases.round(key(TERMINATION, txn)) {
+            mark(round, TELL, node, vec![Item::word(TAKES_OVER)]);
+        }
+    }
+
+    fn begin_recovery(&self, phases: &mut Phases, txn: Txn, name: Words) {
+        let write = phases.round(key(TRANSACTION, txn)).and_then(|it| first_value(&it.title).cloned());
+        let related = phases.latest(&|it| it.keys[0].1 == u64::from(txn.0));
+        let title = [Item::word(name)].into_iter().chain(write.map(Item::from)).collect();
+        let round = phases.begin(vec![key(TERMINATION, txn)], title, self.termination);
+        round.related = related;
+        round.columns.iter_mut().for_each(|it| it.is_optional = it.name != DECISION);
     }
 }
 
@@ -185,7 +207,10 @@ pub fn add_state(
                 }
                 let stored = write.filter(|_| outcome == Outcome::Committed).map(|it| Item::from(it.settled(true)));
                 if let Some(round) = phases.round(current) {
-                    mark(round, DECISION, node, stored.into_iter().chain([decision(outcome)]).collect());
+                    // A coordinator decides where it counts, before it sends anything.
+                    let counted = round.columns.iter().rfind(|it| !is_participant && it.marks.contains_key(&node));
+                    let name = counted.map_or(DECISION, |it| it.name);
+                    mark(round, name, node, stored.into_iter().chain([decision(outcome)]).collect());
                 }
             }
             _ => {}
@@ -198,7 +223,9 @@ pub fn add_state(
 pub fn add_crash(phases: &mut Phases, is_down: &dyn Fn(NodeId) -> bool) {
     let Some(round) = phases.rounds.last_mut().filter(|it| it.keys[0].0 == TRANSACTION) else { return };
     let has_crashed = round.columns[0].arrows.first().is_some_and(|it| is_down(it.name.from));
-    if has_crashed && column(round, DECISION).is_some_and(|it| it.marks.is_empty()) {
+    let is_decision = |it: &Item| [Item::yes(COMMIT), Item::word(ABORT), Item::no(BLOCKED)].contains(it);
+    let has_decision = round.columns.iter().flat_map(|it| it.marks.values()).any(|it| it.items.iter().any(is_decision));
+    if has_crashed && !has_decision {
         round.caption = if column(round, PRE_COMMIT).is_some_and(|it| !it.marks.is_empty()) {
             told!(
                 "The coordinator is down, but its pre-commit says that all voted yes",
@@ -233,7 +260,7 @@ fn fold(phases: &mut Phases, txn: Txn, all: &[NodeId], has_committed: bool) {
 fn count(phases: &mut Phases, delivered: Option<MsgId>, all: &[NodeId]) {
     let Some((round, nth, arrow)) = phases.find(delivered) else { return };
     let (own, name, node) = (round.keys[0], round.columns[nth].name, arrow.name.to);
-    let is_late = name == VOTE && column(round, DECISION).is_some_and(|it| it.marks.contains_key(&node));
+    let is_late = name == VOTE && round.columns[nth].marks.get(&node).is_some_and(|it| !it.items.is_empty());
     if ![VOTE, ACK].contains(&name) || arrow.is_refusal || is_late {
         return;
     }
@@ -246,10 +273,10 @@ fn count(phases: &mut Phases, delivered: Option<MsgId>, all: &[NodeId]) {
     round.columns[nth].mark(node).add(what, &from, all.len(), all.len());
 }
 
-/// The nodes that have an item in a transaction's columns of decisions.
+/// The nodes that have an item in a mark of a transaction.
 fn marked(phases: &Phases, txn: Txn, item: &Item) -> Vec<NodeId> {
     let rounds = phases.rounds.iter().filter(|it| it.keys[0].1 == u64::from(txn.0));
-    let marks = rounds.flat_map(|it| &it.columns).filter(|it| it.name == DECISION).flat_map(|it| &it.marks);
+    let marks = rounds.flat_map(|it| &it.columns).flat_map(|it| &it.marks);
     marks.filter(|(_, mark)| mark.items.contains(item)).map(|(node, _)| *node).collect()
 }
 

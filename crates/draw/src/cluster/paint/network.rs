@@ -74,6 +74,12 @@ impl Painter<'_> {
 
     /// Links that somebody cut: both ways, a break across it; one way, a barrier on that lane.
     pub(super) fn cuts(&self) {
+        // A scene that keeps its messages shows what a cut has done, and a note's subject needs no more.
+        if self.view.scene.as_ref().is_some_and(|it| it.messages.is_some())
+            && self.glance.now.subject().is_some_and(|it| it.is_complete)
+        {
+            return;
+        }
         let links = &self.view.links;
         self.lines(links.which_are(State::Cut), &self.palette.danger, 1.0, &[3.0, 4.0]);
         for (a, b) in links.which_are(State::Cut).filter(|(a, b)| self.view.lane(*a, *b).is_some()) {

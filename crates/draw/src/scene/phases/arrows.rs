@@ -2,8 +2,8 @@
 //! A lie that is not counted ends at a bar.
 
 use super::marks::{Boxes, DOT, phrase};
-use super::mesh::{followed, is_mesh};
-use super::{BAND, PLAIN, Panel, crosses, is_clear, write};
+use super::mesh::{followed, is_drawn, is_thinned};
+use super::{BAND, PLAIN, Panel, crosses, is_clear, subject, write};
 use crate::geometry::{Point, Rect, point};
 use crate::message_lane::Lane;
 use crate::metrics::Font;
@@ -16,6 +16,7 @@ use netsplit_analysis::picture::tone;
 use netsplit_protocols::picture::{Column, PhaseArrow, Progress, first_value};
 use netsplit_sim::card::words;
 use netsplit_sim::{NodeId, told};
+use std::collections::BTreeMap;
 
 /// More arrows in a column cannot be told apart, so an even share of them is drawn.
 const MOST: usize = 400;
@@ -33,6 +34,32 @@ struct Placed<'a> {
     end: Point,
     /// How far it has come.
     tip: Point,
+    /// Where it ends if it is lost.
+    cross: Point,
+}
+
+/// Keeps one of the arrows that would lie on each other: the subject's, or else the one that has got furthest.
+pub(super) fn one_for_each_link(column: &mut Column, setting: &Setting) {
+    let link = |it: &PhaseArrow| (it.name.from, it.name.to, it.is_lie, it.is_refusal);
+    let rank = |it: &PhaseArrow| {
+        (setting.told(it.id).is_some(), it.progress == Progress::Arrived, it.progress != Progress::Lost)
+    };
+    let mut best = BTreeMap::new();
+    for arrow in &column.arrows {
+        let so_far = best.entry(link(arrow)).or_insert(rank(arrow));
+        *so_far = rank(arrow).max(*so_far);
+    }
+    // While the run plays, a repeated message must be seen to travel.
+    let is_live = |it: &PhaseArrow| setting.subject.is_none() && matches!(it.progress, Progress::InFlight(_));
+    column.arrows.retain(|it| setting.told(it.id).is_some() || is_live(it) || best[&link(it)] == rank(it));
+    // A node that gets a message of the subject has restarted in time.
+    let arrows = &column.arrows;
+    let gets = |node: NodeId| {
+        arrows
+            .iter()
+            .any(|it| it.name.to == node && setting.told(it.id).is_some_and(|it| it.progress != Progress::Lost))
+    };
+    column.down.retain(|node| setting.is_down(*node) || !gets(*node));
 }
 
 /// Draws and labels the arrows. Their lines go before the shape at `behind_marks`.
@@ -42,21 +69,32 @@ pub(super) fn lay_out(panel: &Panel, boxes: &Boxes, behind_marks: usize, setting
     let followed = followed(columns, setting);
     let mut shapes = Vec::new();
     let mut labelled: Vec<(usize, Placed)> = Vec::new();
+    let is_exclusive = subject::is_exclusive(setting);
+    let has_labels = !setting.subject.is_some_and(|it| it.is_complete);
+    // Whether arrows are left out, and whether the rest is more than what one node hears.
+    let (mut has_gaps, mut has_others) = (false, false);
     for (nth, column) in columns.iter().enumerate() {
-        let is_mesh = is_mesh(column);
+        let is_mesh = is_thinned(column, setting);
         for arrow in column.arrows.iter().step_by(column.arrows.len() / MOST + 1) {
             let told = setting.told(arrow.id);
-            if is_mesh && followed != Some(arrow.name.to) && told.is_none() {
+            if is_mesh && !is_drawn(arrow, column, followed, setting) {
+                has_gaps |= !column.down.contains(&arrow.name.to);
+                has_others |= followed == Some(arrow.name.to) && arrow.progress == Progress::Arrived;
                 continue;
             }
+            has_others |= is_mesh && followed != Some(arrow.name.to);
             let Some(it) = Placed::new(arrow, column, nth, boxes) else { continue };
             if let Some(told) = told {
-                let end =
-                    if told.progress == Progress::Lost && arrow.progress == Progress::Lost { it.tip } else { it.end };
+                let end = if told.progress == Progress::Lost { it.cross } else { it.end };
                 scene.ways.push((arrow.id, Lane::straight(it.start, end)));
+                scene.wordings.push((arrow.id, subject::wording(arrow, told, column, setting)));
+                shapes.extend(dot(boxes, (arrow.name.from, nth), Colour::Accent));
+                if told.progress == Progress::Arrived {
+                    shapes.extend(dot(boxes, (arrow.name.to, nth + 1), Colour::Accent));
+                }
                 continue;
             }
-            it.draw(pen(arrow, nth, panel, has_lies), nth, boxes, &mut shapes);
+            it.draw(pen(arrow, nth, panel, has_lies, is_exclusive), nth, !has_labels, boxes, &mut shapes);
             let is_in_flight = matches!(arrow.progress, Progress::InFlight(_));
             if is_in_flight {
                 let message = OwnMessage { id: arrow.id, name: arrow.name, start: it.start, tip: it.tip, label: None };
@@ -65,28 +103,36 @@ pub(super) fn lay_out(panel: &Panel, boxes: &Boxes, behind_marks: usize, setting
             let said = || labelled.iter().filter(|(column, _)| *column == nth).map(|(_, it)| it.arrow);
             let is_said = said().any(|other| other.is_lie == arrow.is_lie && other.items == arrow.items);
             let is_news = arrow.is_lie || (is_in_flight && !is_mesh && !arrow.items.is_empty());
-            if is_news && !is_said && said().count() < MOST_LABELS {
+            if has_labels && is_news && !is_said && said().count() < MOST_LABELS {
                 labelled.push((nth, it));
             }
         }
     }
     scene.shapes.splice(behind_marks..behind_marks, shapes);
     labelled.iter().for_each(|(_, it)| it.label(panel.area, setting, scene));
-    if let Some(node) = followed {
+    if let Some(node) = followed.filter(|_| has_gaps) {
         let name = setting.name(node);
         let mut note = setting.lang.pick(told!(
             "Where all send to all, only what {name} hears is drawn",
             "两两互发的阶段只画出发给 {name} 的箭头"
         ));
-        if panel.is_faded || Font::SmallStrong.width(&note) >= panel.area.size.x {
+        if has_others || panel.is_faded || Font::SmallStrong.width(&note) >= panel.area.size.x {
             note = setting.lang.pick(told!("Some arrows are left out", "略去了部分箭头"));
         }
-        let places = [0.5, 1.2].map(|up| panel.area.at(0.5, 1.0).minus(point(0.0, up * BAND)));
+        let beside = (panel.area.size.x - Font::SmallStrong.width(&note)) / 2.0 - 1.0;
+        let places = [point(0.0, -0.5 * BAND), point(beside, -0.5 * BAND), point(0.0, -1.2 * BAND)];
+        let places = places.map(|offset| panel.area.at(0.5, 1.0).plus(offset));
         write(&note, Colour::Muted, places, panel.area, scene);
     }
 }
 
-fn pen(arrow: &PhaseArrow, nth: usize, panel: &Panel, has_lies: bool) -> Pen {
+/// The dot at which arrows meet, unless there is a mark.
+fn dot(boxes: &Boxes, place: (NodeId, usize), colour: Colour) -> Option<Shape> {
+    let rect = *boxes.get(&place).filter(|it| it.size == DOT)?;
+    Some(Shape::Box { rect, corner: DOT.x, fill: Some(colour), pen: Some(Pen::solid(colour, 1.0)) })
+}
+
+fn pen(arrow: &PhaseArrow, nth: usize, panel: &Panel, has_lies: bool, is_beside_subject: bool) -> Pen {
     let (columns, column) = (&panel.round.columns, &panel.round.columns[nth]);
     // Where quorums overlap, only the round trip to the quorum stands out.
     let is_aside =
@@ -96,15 +142,15 @@ fn pen(arrow: &PhaseArrow, nth: usize, panel: &Panel, has_lies: bool) -> Pen {
     let has_ended = !matches!(arrow.progress, Progress::InFlight(_));
     let tone = first_value(&arrow.items).map(tone).or(panel.tone()).unwrap_or(PLAIN);
     let (colour, width) = if arrow.is_lie {
-        (Colour::Danger, 2.0)
-    } else if has_ended && (panel.is_faded || is_late || is_aside) {
+        (Colour::Danger, if is_beside_subject { 0.75 } else { 2.0 })
+    } else if is_beside_subject || (has_ended && (panel.is_faded || is_late || is_aside)) {
         (Colour::StrongLine, 0.75)
     } else if arrow.is_refusal {
         (Colour::Text, 1.75)
     } else {
         (Colour::Tone(if has_lies && REDDISH.contains(&tone) { 0 } else { tone }), 1.75)
     };
-    Pen { colour, width, is_dashed: arrow.is_refusal }
+    Pen::solid(colour, width)
 }
 
 impl<'a> Placed<'a> {
@@ -126,42 +172,33 @@ impl<'a> Placed<'a> {
         let count = column.marks.get(&arrow.name.to).and_then(|it| it.count.as_ref());
         let is_ignored = arrow.is_lie && count.is_some_and(|it| !it.from.contains(&arrow.name.from));
         let has_arrived_there = |it: &PhaseArrow| it.name.to == arrow.name.to && it.progress == Progress::Arrived;
+        let before_end = |distance: f64| start.toward(end, (1.0 - distance / start.distance(end)).max(0.6));
+        // At the receiver, a cross would seem to end the arrows that have arrived. Far from it, it would lie on another lane.
+        let is_taken = to.size != DOT || column.arrows.iter().any(has_arrived_there);
+        let cross =
+            if is_taken { before_end((0.2 * start.distance(end)).clamp(3.0 * CROSS, 8.0 * CROSS)) } else { to.middle };
         let tip = match arrow.progress {
-            Progress::Arrived if is_ignored => start.toward(end, 0.75),
+            Progress::Arrived if is_ignored => before_end(3.0 * CROSS),
             Progress::Arrived => end,
             // A message that has just left shows its direction, and one that is nearly there must not seem to have arrived.
             Progress::InFlight(part) => start.toward(end, 0.15 + 0.6 * part as f64 / 1_000.0),
-            // At the receiver, the cross would seem to end the arrows that have arrived. Far from it, it would lie on another lane.
-            Progress::Lost if column.arrows.iter().any(has_arrived_there) => {
-                start.toward(end, (1.0 - 3.0 * CROSS / start.distance(end)).max(0.82))
-            }
-            Progress::Lost => {
-                let mut tip = to.at(0.0, 0.5).minus(point(2.0 * CROSS, 0.0));
-                while tip.x > start.x + 3.0 * CROSS && is_blocked(start, tip, 8.0) {
-                    tip.x -= CROSS;
-                }
-                tip
-            }
+            Progress::Lost => cross,
         };
-        Some(Placed { arrow, start, end, tip })
+        Some(Placed { arrow, start, end, tip, cross })
     }
 
-    fn draw(&self, pen: Pen, column: usize, boxes: &Boxes, shapes: &mut Vec<Shape>) {
-        let Placed { arrow, start, end, tip } = *self;
-        let dot = |node: NodeId, edge: usize| {
-            boxes.get(&(node, edge)).filter(|it| it.size == DOT).map(|it| Shape::Box {
-                rect: *it,
-                corner: DOT.x,
-                fill: Some(pen.colour),
-                pen: Some(Pen::solid(pen.colour, 1.0)),
-            })
-        };
-        shapes.extend(dot(arrow.name.from, column));
+    /// In a figure that `is_still`, a message on its way has a whole, dashed arrow, as in the subject.
+    fn draw(&self, pen: Pen, column: usize, is_still: bool, boxes: &Boxes, shapes: &mut Vec<Shape>) {
+        let Placed { arrow, start, end, tip, .. } = *self;
+        shapes.extend(dot(boxes, (arrow.name.from, column), pen.colour));
         match arrow.progress {
             Progress::Lost => {
                 shapes.push(Shape::line(start, tip, Pen::dashed(pen.colour, pen.width.min(1.25))));
                 shapes.push(Shape::Lost { at: tip });
                 return;
+            }
+            Progress::InFlight(_) if is_still => {
+                return shapes.push(Shape::arrow(start, end, Pen::dashed(pen.colour, pen.width.min(1.25))));
             }
             Progress::InFlight(_) => shapes.push(Shape::line(tip, end, Pen::dashed(Colour::StrongLine, 0.75))),
             Progress::Arrived if tip != end => {
@@ -169,7 +206,7 @@ impl<'a> Placed<'a> {
                 let bar = Shape::line(tip.minus(across), tip.plus(across), Pen::solid(pen.colour, 3.5));
                 return shapes.extend([Shape::line(start, tip, pen), bar]);
             }
-            Progress::Arrived => shapes.extend(dot(arrow.name.to, column + 1)),
+            Progress::Arrived => shapes.extend(dot(boxes, (arrow.name.to, column + 1), pen.colour)),
         }
         shapes.push(Shape::arrow(start, tip, pen));
     }

@@ -1,8 +1,8 @@
 //! What each node has at the end of a phase: a count of answers, a value, a word.
 
 use super::lanes::Lanes;
-use super::mesh::{followed, is_mesh};
-use super::{GAP, Panel, is_reduced, write};
+use super::mesh::{followed, is_drawn, is_thinned};
+use super::{GAP, Panel, is_reduced, subject, write};
 use crate::geometry::{Point, Rect, point};
 use crate::metrics::Font;
 use crate::phrase::{HEIGHT, Look, Phrase, Piece};
@@ -12,9 +12,9 @@ use crate::scene::shape::{Colour, Pen, Shape};
 use crate::surface::Align;
 use netsplit_analysis::picture::tone;
 use netsplit_protocols::picture::{Mark, Progress, first_value};
-use netsplit_sim::NodeId;
 use netsplit_sim::card::{Item, words};
-use netsplit_text::CollectMap;
+use netsplit_sim::{NodeId, told};
+use netsplit_text::{CollectMap, SharedSort};
 use std::collections::BTreeMap;
 
 /// The room round the content of a mark. All lengths are in pixels.
@@ -23,6 +23,8 @@ const PADDING: Point = point(5.0, 3.0);
 pub(super) const DOT: Point = point(7.0, 7.0);
 /// A larger count has no dots.
 const MOST_DOTS: usize = 5;
+/// A larger count has no names.
+const MOST_NAMES: usize = 3;
 /// The largest diameter of a coin.
 const COIN: f64 = 52.0;
 
@@ -43,15 +45,21 @@ pub(super) fn phrase(items: &[Item], setting: &Setting) -> Phrase {
     phrase
 }
 
+/// Whether a mark has nothing but a count, and perhaps the pending value that is counted.
+pub(super) fn is_only_count(mark: &Mark) -> bool {
+    mark.count.is_some() && mark.items.iter().all(|it| matches!(it, Item::Value(value) if !value.settled))
+}
+
 /// Draws the marks of a round.
 pub(super) fn lay_out(panel: &Panel, lanes: &Lanes, setting: &Setting, scene: &mut Scene) -> Boxes {
     let Panel { round, area, width, .. } = *panel;
     let mut boxes = Boxes::new();
-    let widest = (0.62 * width).max((width - 6.0).clamp(44.0, 72.0));
+    let widest = (0.66 * width).max((width - 6.0).clamp(44.0, 84.0));
     let highest = (0.85 * lanes.height).max(HEIGHT).min(lanes.height);
     let is_passed = passed_edges(panel, lanes);
     let followed = followed(&round.columns, setting);
-    let meshes: Vec<_> = [None].into_iter().chain(round.columns.iter().map(|it| is_mesh(it).then_some(it))).collect();
+    let meshes: Vec<_> =
+        [None].into_iter().chain(round.columns.iter().map(|it| is_thinned(it, setting).then_some(it))).collect();
     for (node, y) in &lanes.rows {
         let mut free = area.corner().x;
         for (edge, marks) in [&round.start].into_iter().chain(round.columns.iter().map(|it| &it.marks)).enumerate() {
@@ -60,10 +68,18 @@ pub(super) fn lay_out(panel: &Panel, lanes: &Lanes, setting: &Setting, scene: &m
             let Some(mark) = &mut marks.get(node).cloned() else { continue };
             // Without its arrows, a count is only of interest if it is stuck.
             if let Some(mesh) = meshes[edge]
-                && followed != Some(*node)
+                && !mesh.arrows.iter().any(|it| it.name.to == *node && is_drawn(it, mesh, followed, setting))
+                && (followed != Some(*node) || subject::is_told(mesh, setting))
             {
                 let is_open = mesh.arrows.iter().any(|it| matches!(it.progress, Progress::InFlight(_)));
-                mark.count.take_if(|it| is_open || it.is_complete());
+                // A count that names its value is the exception.
+                let is_plain = mark.items.is_empty() || !is_only_count(mark);
+                mark.count.take_if(|it| is_plain && (is_open || it.is_complete() || subject::is_exclusive(setting)));
+            }
+            let is_told = edge > 0 && subject::is_told(&round.columns[edge - 1], setting);
+            // A column of long marks has no room for their counts, too.
+            if !is_told && mark.items.len() > 1 && marks.values().filter(|it| it.count.is_some()).count() > 1 {
+                mark.count = None;
             }
             let diameter = COIN.min(0.7 * width).min(0.6 * lanes.height);
             if mark.is_coin && diameter >= HEIGHT {
@@ -76,7 +92,7 @@ pub(super) fn lay_out(panel: &Panel, lanes: &Lanes, setting: &Setting, scene: &m
                 free = place.at(1.0, 0.0).x;
                 continue;
             }
-            let forms = forms(mark, edge > 0 && !is_reduced(round), setting);
+            let forms = forms(mark, edge > 0 && !is_reduced(round), is_told, setting);
             for (nth, lines) in forms.iter().enumerate() {
                 let text = point(lines.iter().map(|it| it.width).fold(0.0, f64::max), HEIGHT * lines.len() as f64);
                 let is_bare =
@@ -105,7 +121,8 @@ pub(super) fn lay_out(panel: &Panel, lanes: &Lanes, setting: &Setting, scene: &m
                         scene.shapes.push(Shape::phrase(line.clone(), middle, Align::Middle));
                     }
                     *place = rect;
-                    free = rect.at(1.0, 0.0).x;
+                    scene.marks.push(rect);
+                    free = rect.at(1.0, 0.0).x + 3.0;
                     break;
                 }
             }
@@ -134,7 +151,8 @@ fn passed_edges(panel: &Panel, lanes: &Lanes) -> Vec<bool> {
 }
 
 /// The ways to write a mark, the fullest first. Only below the heading of its phase can a count do without its word.
-fn forms(mark: &Mark, has_heading: bool, setting: &Setting) -> Vec<Vec<Phrase>> {
+/// The count of a phase that a note tells of names who is counted, because a node's own vote has no arrow.
+fn forms(mark: &Mark, has_heading: bool, is_told: bool, setting: &Setting) -> Vec<Vec<Phrase>> {
     let line = |items: &[Item]| phrase(items, setting);
     let value = first_value(&mark.items).map(|it| [Item::from(it.clone())]);
     let mut texts = Vec::new();
@@ -161,6 +179,19 @@ fn forms(mark: &Mark, has_heading: bool, setting: &Setting) -> Vec<Vec<Phrase>> 
     let dots = Phrase::of(String::new(), Look::Dots(count.from.len().min(count.needed), count.needed), false);
     let dots = if count.needed <= MOST_DOTS { dots } else { figure.clone() };
     let mut counts = vec![vec![figure.clone(), line(&[Item::note(count.what)])]];
+    if is_told && (1..=MOST_NAMES).contains(&count.from.len()) && count.from.len() < count.of {
+        let mut from = count.from.clone();
+        from.shared_sort();
+        let names = Vec::from_iter(from.into_iter().map(|node| setting.name(node))).join(", ");
+        // One name alone could be taken for a value.
+        let names =
+            if count.from.len() == 1 { setting.lang.pick(told!("from {names}", "来自 {names}")) } else { names };
+        let names = Phrase::of(names, Look::Note, false);
+        counts.insert(0, vec![figure.clone(), names.clone()]);
+        if mark.items.is_empty() {
+            counts.insert(0, vec![figure.clone(), line(&[Item::note(count.what)]), names]);
+        }
+    }
     if has_heading || mark.items.is_empty() {
         counts.extend([vec![figure], vec![dots]]);
     }

@@ -9,6 +9,7 @@ mod mesh;
 mod quorums;
 mod reduction;
 mod states;
+mod subject;
 
 use super::{Colour, Pen, Scene, Setting, Shape};
 use crate::geometry::{Point, Rect, point};
@@ -65,7 +66,7 @@ pub(super) fn lay_out(phases: &Phases, room: Rect, setting: &Setting, scene: &mu
     scene.messages = Some(Vec::new());
     let has_bands = room.size.y >= LOWEST;
     let band = if has_bands { BAND } else { 0.0 };
-    let top = room.corner().plus(point(0.0, band + 2.0 * HEADING));
+    let top = room.corner().plus(point(0.0, band + 2.0 * HEADING + if has_bands { GAP / 2.0 } else { 0.0 }));
     let lanes = Lanes::new(phases, Rect::between(top, room.at(1.0, 1.0).minus(point(0.0, band))), setting, scene);
     let mut room = Rect::between(point(lanes.left, room.corner().y), room.at(1.0, 1.0));
     let table = states::lay_out(phases, &lanes, room, top.y, setting, scene);
@@ -81,18 +82,25 @@ pub(super) fn lay_out(phases: &Phases, room: Rect, setting: &Setting, scene: &mu
         groups::lay_out(phases, &lanes, Rect::between(edge, room.at(1.0, 1.0)), setting, scene);
         room = Rect::from_corner(room.corner(), room.size.minus(point(GROUPS + 2.0 * GAP, 0.0)));
     }
-    let rounds = match phases.rounds.iter().max_by_key(|it| !it.outcome.is_empty()) {
-        Some(round) if !setting.picked.is_empty() => reduction::only(round, room.size.x),
-        _ => reduction::fitting(phases, room.size.x),
+    let mut rounds = match phases.rounds.iter().max_by_key(|it| !it.outcome.is_empty()) {
+        Some(round) if !setting.picked.is_empty() => reduction::up_to_subject(round, room.size.x, setting),
+        _ => reduction::told(phases, room.size.x, setting).unwrap_or_else(|| reduction::fitting(phases, room.size.x)),
     };
+    let has_told = rounds.iter().any(|round| subject::columns(round, setting).is_some());
+    rounds.iter_mut().flat_map(|it| &mut it.columns).for_each(|column| arrows::one_for_each_link(column, setting));
     let (width, mut corner) = (reduction::column_width(&rounds, room.size.x), room.corner());
     let mut panels = Vec::new();
     for (nth, round) in rounds.iter().enumerate() {
         let area = Rect::from_corner(corner, point(width * span(round), room.size.y));
-        panels.push(Panel { round, area, width, is_faded: nth + 1 < rounds.len() && !round.never_fades });
+        let is_aside = if has_told { subject::columns(round, setting).is_none() } else { nth + 1 < rounds.len() };
+        panels.push(Panel { round, area, width, is_faded: is_aside && !round.never_fades });
         corner.x += area.size.x + GAP;
     }
-    panels.iter().for_each(|panel| lanes.draw(panel, scene));
+    for (nth, panel) in panels.iter().enumerate() {
+        // A crash after the last message shows in the tail.
+        let is_latest = nth + 1 == panels.len() && Some(panel.round.number) == phases.rounds.last().map(|it| it.number);
+        lanes.draw(panel, &|node| is_latest && setting.is_down(node), scene);
+    }
     let behind_arrows = scene.shapes.len();
     let mut all_boxes = Vec::new();
     for panel in &panels {
@@ -109,6 +117,7 @@ pub(super) fn lay_out(phases: &Phases, room: Rect, setting: &Setting, scene: &mu
     }
     let outlines = quorums::lay_out(&panels, &all_boxes, &lanes, room, setting, scene);
     scene.shapes.splice(behind_arrows..behind_arrows, outlines);
+    subject::place_events(&panels, &all_boxes, &lanes, setting, scene);
     lanes.name_outages(&panels, room, setting, scene);
 }
 
@@ -116,12 +125,14 @@ pub(super) fn lay_out(phases: &Phases, room: Rect, setting: &Setting, scene: &mu
 fn is_clear(rect: Rect, area: Rect, scene: &Scene) -> bool {
     let is_covered = |shape: &Shape| match shape {
         Shape::Curve { start, end, .. } => start.y != end.y && crosses(*start, *end, rect.grown(2.0)),
-        Shape::Box { rect: other, .. } => other.overlaps(rect),
+        Shape::Box { rect: other, .. } => other.overlaps(rect.grown(2.0)),
+        Shape::Lost { at } => rect.grown(8.0).contains(*at),
         _ => false,
     };
     area.contains(rect.corner())
         && area.contains(rect.at(1.0, 1.0))
-        && scene.is_free(rect)
+        && scene.is_free(rect.grown(2.0))
+        && !scene.ways.iter().any(|(_, way)| crosses(way.start, way.end, rect.grown(4.0)))
         && !scene.shapes.iter().any(is_covered)
 }
 
@@ -165,7 +176,7 @@ fn title_and_outcome(panel: &Panel, setting: &Setting, scene: &mut Scene) {
     let Panel { round, area, .. } = *panel;
     let fill = if panel.is_faded { Colour::Well } else { Colour::PaleTone(panel.tone().unwrap_or(PLAIN)) };
     let band = Rect::from_corner(area.corner(), point(area.size.x, BAND));
-    let fits = |items: &[Item]| phrase(items, setting).width + 4.0 <= area.size.x;
+    let fits = |items: &[Item]| phrase(items, setting).width + 8.0 <= area.size.x;
     // Without headings there is room for a second line.
     let lines = |items: &'_ [Item]| match (1..items.len()).find(|nth| fits(&items[..*nth]) && fits(&items[*nth..])) {
         _ if fits(items) => Some(vec![items.to_vec()]),

@@ -1,7 +1,8 @@
 //! Chooses how much of each round is drawn. The phases in which something still happens are drawn in full. Where the room is
 //! short, the others are reduced to their outcome, the oldest first.
 
-use super::{GAP, span};
+use super::{GAP, marks, span, subject};
+use crate::scene::setting::Setting;
 use netsplit_protocols::picture::{ANSWER, Column, Count, Phases, Progress, Round};
 use netsplit_sim::card::{Words, words};
 
@@ -10,6 +11,30 @@ pub(super) const OUTCOME: Words = words("outcome", "结果");
 /// The width that a column wants beside other rounds, and the least that it needs, in pixels.
 const COMFORTABLE: f64 = 68.0;
 const NARROWEST: f64 = 46.0;
+/// The labels of a note's subject want wider columns, as far as the room allows for so many.
+const LABELLED: f64 = 88.0;
+const FEWEST_COLUMNS: f64 = 4.0;
+/// An earlier round stands beside the subject's if the two have no more columns than this.
+const MOST_COLUMNS: f64 = 6.0;
+/// A round beside the subject's keeps at most so many columns, unless its last phase has more.
+const CONTEXT: usize = 3;
+/// With more lanes than this, labels have no room between them. The phases that have not begun then give up their width.
+const FEW_LANES: usize = 4;
+/// What has come of the subject stays until its columns have only this share of that width.
+const LEAST_SHARE: f64 = 0.75;
+
+/// The columns that go where a note's subject needs the room, in this order.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Cut {
+    /// The earlier phases of a round without the subject.
+    Context,
+    /// Those after the subject that have only messages and counts.
+    Messages,
+    /// Those before the subject.
+    Before,
+    /// All after the subject.
+    After,
+}
 
 /// The ways to save room, the mildest first.
 #[derive(Clone, Copy)]
@@ -37,8 +62,96 @@ pub(super) fn fitting(phases: &Phases, room: f64) -> Vec<Round> {
     only(latest, room)
 }
 
+/// The rounds that have messages of a note's subject, with those columns in full. Nothing if there are none.
+pub(super) fn told(phases: &Phases, room: f64, setting: &Setting) -> Option<Vec<Round>> {
+    let is_told = |round: &Round| subject::columns(round, setting).is_some();
+    let mut rounds: Vec<Round> = phases.rounds.iter().filter(|it| is_told(it)).cloned().collect();
+    let first = rounds.first()?;
+    // Side by side means one after the other, so a round that has ended meanwhile is no context.
+    let began = |column: &Column| column.arrows.first().map(|it| it.id);
+    let is_before = |it: &&Round| it.columns.iter().rev().find_map(began) < first.columns.iter().find_map(began);
+    let mut related = first.related.iter().filter_map(|number| phases.rounds.iter().find(|it| it.number == *number));
+    let context = related.find(is_before).filter(|_| rounds.len() == 1).cloned();
+    if subject::is_exclusive(setting) {
+        rounds.iter_mut().for_each(|round| leave_out_what_follows(round, setting));
+    }
+    let wanted = LABELLED.min(room / FEWEST_COLUMNS);
+    if let Some(context) = context {
+        let mut both = [vec![context], rounds.clone()].concat();
+        reduce_around_subject(&mut both, room, wanted, setting);
+        if column_width(&both, room) >= wanted.min(NARROWEST.max(room / MOST_COLUMNS)) {
+            return Some(both);
+        }
+    }
+    if let [round] = &mut rounds[..]
+        && phases.lanes.len() > FEW_LANES
+    {
+        let is_empty = |it: &Column| it.arrows.is_empty() && it.marks.is_empty();
+        while round.columns.len() > CONTEXT && round.columns.pop_if(|it| is_empty(it)).is_some() {}
+    }
+    reduce_around_subject(&mut rounds, room, wanted, setting);
+    Some(rounds)
+}
+
+/// After the subject's last column, removes the messages that have only just left, and the phases that have led to nothing yet.
+fn leave_out_what_follows(round: &mut Round, setting: &Setting) {
+    let Some(told) = subject::columns(round, setting) else { return };
+    for column in &mut round.columns[told.end..] {
+        let has_results = column.is_complete() || !column.marks.values().all(marks::is_only_count);
+        column.arrows.retain(|it| has_results && !matches!(it.progress, Progress::InFlight(_)));
+        if column.arrows.is_empty() {
+            column.marks.retain(|_, mark| !marks::is_only_count(mark));
+        }
+    }
+}
+
+fn reduce_around_subject(rounds: &mut [Round], room: f64, wanted: f64, setting: &Setting) {
+    if rounds.len() > 1 || column_width(rounds, room) < wanted {
+        rounds.iter_mut().for_each(|round| apply(Reduction::Future, round));
+    }
+    for round in rounds.iter_mut() {
+        while round.columns.len() > CONTEXT && cut_column(round, Cut::Context, setting) {}
+    }
+    for cut in [Cut::Context, Cut::Messages, Cut::Before, Cut::After] {
+        let enough = if cut == Cut::After { LEAST_SHARE * wanted } else { wanted };
+        for nth in 0..rounds.len() {
+            while column_width(rounds, room) < enough && cut_column(&mut rounds[nth], cut, setting) {}
+        }
+    }
+}
+
+/// Takes one column or one round trip off a round. False if it has none of that kind.
+fn cut_column(round: &mut Round, cut: Cut, setting: &Setting) -> bool {
+    let told = subject::columns(round, setting);
+    let has_results = round.columns.last().is_some_and(|it| it.marks.values().any(|mark| !mark.items.is_empty()));
+    let kept = match (cut, told) {
+        (Cut::Context, None) => last_phase(round),
+        (Cut::Before, Some(told)) => told.start,
+        (Cut::Messages | Cut::After, Some(told)) => {
+            let is_spare = told.end < round.columns.len() && (cut == Cut::After || !has_results);
+            round.columns.truncate(round.columns.len() - usize::from(is_spare));
+            return is_spare;
+        }
+        _ => return false,
+    };
+    // An answer has no heading without its question.
+    let count = 1 + usize::from(round.columns.get(1).is_some_and(|it| it.name == ANSWER));
+    if count > kept {
+        return false;
+    }
+    round.start = round.columns.drain(..count).next_back().map(|it| it.marks).unwrap_or_default();
+    true
+}
+
+/// One round alone, up to the last message of a note's subject.
+pub(super) fn up_to_subject(round: &Round, room: f64, setting: &Setting) -> Vec<Round> {
+    let mut round = round.clone();
+    round.columns.truncate(subject::columns(&round, setting).map_or(usize::MAX, |told| told.end));
+    only(&round, room)
+}
+
 /// One round alone.
-pub(super) fn only(round: &Round, room: f64) -> Vec<Round> {
+fn only(round: &Round, room: f64) -> Vec<Round> {
     let mut rounds = vec![round.clone()];
     reduce(&mut rounds, room, NARROWEST, NARROWEST);
     rounds
@@ -102,12 +215,14 @@ fn apply(reduction: Reduction, round: &mut Round) {
                 if kept.count.is_none() || mark.count.as_ref().is_some_and(Count::is_complete) {
                     kept.count.clone_from(&mark.count);
                 }
+                // Beside a later value, an earlier count would seem to be for that.
                 if !mark.items.is_empty() {
-                    (kept.items, kept.is_coin) = (mark.items.clone(), mark.is_coin);
+                    kept.clone_from(mark);
                 }
             }
             let quorum = round.columns.iter().rev().find_map(|column| column.quorum.clone());
-            let Some(last) = round.columns.pop() else { return };
+            let Some(mut last) = round.columns.pop() else { return };
+            last.down.retain(|node| !marks.contains_key(node));
             round.columns = vec![Column { name: OUTCOME, arrows: Vec::new(), marks, quorum, ..last }];
         }
     }

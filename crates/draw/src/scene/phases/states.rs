@@ -51,6 +51,9 @@ pub(super) fn lay_out(
     }
     let bottom = top + lanes.height * lanes.rows.len() as f64;
     let table = Rect::between(point(left, top), point(right, bottom));
-    scene.shapes.insert(behind, Shape::filled(table, 6.0, Colour::Well));
+    // The sides of a partition have grounds of their own.
+    if setting.partition.groups.is_empty() {
+        scene.shapes.insert(behind, Shape::filled(table, 6.0, Colour::Well));
+    }
     right - left + padding
 }

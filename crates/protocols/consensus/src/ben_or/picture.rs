@@ -8,6 +8,8 @@ use netsplit_sim::{Bilingual, NodeId, told};
 const COLUMNS: [Words; 2] = [words("report", "报告"), words("propose", "提议")];
 const REPORT: usize = 0;
 const PROPOSE: usize = 1;
+const REPORTS: Words = words("reports", "报告");
+const PROPOSALS: Words = words("proposals", "提议");
 
 pub(super) fn empty() -> Picture {
     Picture::new(Phases::empty(&COLUMNS))
@@ -18,6 +20,7 @@ pub(super) fn add(phases: &mut Phases, event: &Replayed<BenOr>) {
     if let Some(node) = event.node
         && let Some(voter) = event.world.view(node)
     {
+        count_proposal(phases, voter, event);
         // One event can take a process through several rounds.
         let begun = event.lines.iter().filter(|line| **line == u16::from(Line::Report)).count();
         let mut number = voter.round() - begun as u64;
@@ -66,15 +69,45 @@ fn enter(phases: &mut Phases, node: NodeId, voter: &Voter, number: u64, is_coin:
     }
 }
 
+/// Counts a proposed bit that arrives before its receiver has left the round.
+fn count_proposal(phases: &mut Phases, voter: &Voter, event: &Replayed<BenOr>) {
+    let Some((round, PROPOSE, arrow)) = phases.find(event.delivered) else { return };
+    let has_left = round.columns[PROPOSE].marks.get(&arrow.name.to).is_some_and(|it| !it.items.is_empty());
+    if !arrow.items.is_empty() && !has_left {
+        let (needed, all) = (voter.settings().decides(), voter.settings().processes.len());
+        round.columns[PROPOSE].mark(arrow.name.to).add(PROPOSALS, &[arrow.name.from], needed, all);
+    }
+}
+
+/// Shows the reports that a process has while it waits, and then the majority that it has found among them.
+fn add_reports(round: &mut Round, node: NodeId, voter: &Voter, number: u64) {
+    let (settings, proposal) = (voter.settings(), voter.record().said[number as usize - 1].proposal);
+    let all = settings.processes.len();
+    let reports = || voter.reports.get(&number).into_iter().flat_map(|it| it.iter());
+    let mark = round.columns[REPORT].mark(node);
+    if !mark.items.is_empty() {
+        return;
+    }
+    *mark = Mark::default();
+    match proposal {
+        None => mark.add(REPORTS, &Vec::from_iter(reports().map(|(from, _)| *from)), settings.enough(), all),
+        Some(None) => mark.items = vec![Item::word(words("split", "分歧"))],
+        Some(Some(bit)) => {
+            mark.items = vec![Item::note(words("majority", "多数")), pending(bit)];
+            // It has forgotten the reports if the same event has ended the round.
+            let from: Vec<NodeId> = reports().filter(|(_, it)| **it == bit).map(|(from, _)| *from).collect();
+            if !from.is_empty() {
+                mark.add(REPORTS, &from, from.len(), all);
+            }
+            round.columns[PROPOSE].mark(node).add(PROPOSALS, &[node], settings.decides(), all);
+        }
+    }
+}
+
 fn add_state(phases: &mut Phases, node: NodeId, voter: &Voter, number: u64, tosses: bool) {
     let Some(round) = phases.round(key(number)) else { return };
     let record = voter.record();
-    if let Some(proposal) = record.said[number as usize - 1].proposal {
-        round.columns[REPORT].mark(node).items = match proposal {
-            Some(bit) => vec![Item::note(words("majority", "多数")), pending(bit)],
-            None => vec![Item::word(words("split", "分歧"))],
-        };
-    }
+    add_reports(round, node, voter, number);
     if let Some(next) = record.said.get(number as usize) {
         round.columns[PROPOSE].mark(node).items = match record.decided {
             Some((bit, at)) if at <= number => vec![Value::new(bit).into(), Item::yes(words("decided", "已决定"))],
@@ -117,7 +150,7 @@ fn caption(round: &Round) -> Bilingual {
         (_, Some(bit)) => {
             told!("A process that sees a majority for {bit} proposes it", "看到 {bit} 占多数的进程就提议它")
         }
-        _ if !round.columns[REPORT].marks.is_empty() => {
+        _ if round.columns[REPORT].marks.values().any(|it| !it.items.is_empty()) => {
             told!("A process that finds no majority must toss a coin", "找不到多数的进程只能抛硬币")
         }
         _ if has_coins => {

@@ -78,11 +78,7 @@ fn promise(server: &Server, ballot: Ballot) -> Vec<Item> {
     let Some(accepted) = server.accepted().filter(|it| it.ballot < ballot) else {
         return vec![Item::yes(words("ok", "同意"))];
     };
-    vec![
-        Item::note(words("has", "已有")),
-        pending(&accepted.value),
-        Item::note(told!("from {}", "来自 {}", accepted.ballot)),
-    ]
+    vec![pending(&accepted.value), Item::note(told!("from {}", "来自 {}", accepted.ballot))]
 }
 
 fn begin(phases: &mut Phases, server: &Server) {

@@ -20,7 +20,7 @@ const PREPARE: usize = 2;
 const COMMIT: usize = 3;
 const REPLY: usize = 4;
 
-const CHANGE_COLUMNS: [Words; 2] = [words("change", "视图变更"), words("new view", "新视图")];
+const CHANGE_COLUMNS: [Words; 2] = [words("view change", "视图变更"), words("new view", "新视图")];
 const VIEW_CHANGE: usize = 0;
 const NEW_VIEW: usize = 1;
 
@@ -156,6 +156,10 @@ fn add_votes(round: &mut Round, replica: &Replica) {
             settings.quorum(),
             all,
         );
+        // A count is for the round's request, unless it names another.
+        if round.title.last() != Some(&pending(request.as_ref())) {
+            round.columns[PREPARE].mark(me).items = vec![pending(request.as_ref())];
+        }
         if slot.prepared.as_ref().is_some_and(|it| it.order.view == view) {
             let mark = round.columns[COMMIT].mark(me);
             mark.add(VOTES, &agreeing(Phase::Commit), settings.commits(), all);
@@ -204,6 +208,7 @@ fn send(phases: &mut Phases, message: &Outgoing<Msg>, world: &World<Pbft>) {
 }
 
 const VOTES: Words = words("votes", "票");
+const REPLIES: Words = words("replies", "回复");
 
 /// Counts the replies that say what most of them say, until the client believes them.
 fn add_reply(phases: &mut Phases, client: &Client, event: &Replayed<Pbft>) {
@@ -213,6 +218,14 @@ fn add_reply(phases: &mut Phases, client: &Client, event: &Replayed<Pbft>) {
     let mut mark = Mark::default();
     if let Some((_, ret)) = client.believed().filter(|_| event.ran(Line::Believe)) {
         mark.items = kv_card::answer(None, ret);
+        // The client has forgotten who replied, so this takes those of the last count who have said the same.
+        let column = &round.columns[REPLY];
+        let agrees = |node: &NodeId| column.arrows.iter().any(|it| it.name.from == *node && it.items == arrow.items);
+        let counted = column.marks.get(&arrow.name.to).map_or(&[][..], Mark::counted);
+        let from: Vec<NodeId> = counted.iter().copied().filter(agrees).chain([arrow.name.from]).collect();
+        if from.len() >= needed {
+            mark.add(REPLIES, &from, needed, all);
+        }
         round.is_over = true;
     } else {
         let groups = client.replies.values().map(|ret| {
@@ -220,7 +233,7 @@ fn add_reply(phases: &mut Phases, client: &Client, event: &Replayed<Pbft>) {
         });
         let Some((ret, from)) = groups.max_by_key(|(_, from)| from.len()).filter(|_| is_awaited) else { return };
         mark.items.extend(first_value(&kv_card::answer(None, ret)).map(|it| Item::from(it.clone().settled(false))));
-        mark.add(words("replies", "回复"), &from, needed, all);
+        mark.add(REPLIES, &from, needed, all);
     }
     *round.columns[REPLY].mark(arrow.name.to) = mark;
 }

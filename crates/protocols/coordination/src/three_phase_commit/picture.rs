@@ -1,6 +1,6 @@
 //! The messages and states of three-phase commit, for the picture of phases.
 
-use super::{Msg, Record, Stage, ThreePhaseCommit, Txn, View};
+use super::{Line, Msg, Record, Stage, ThreePhaseCommit, Txn, View};
 use crate::commit_picture::{
     ACK, ASK, Columns, DECISION, Message, PRE_COMMIT, PREPARE, State, TELL, VOTE, YES_VOTE, add_crash, add_state,
 };
@@ -22,6 +22,11 @@ pub(super) fn now(world: &World<ThreePhaseCommit>) -> Picture {
 }
 
 pub(super) fn add(phases: &mut Phases, event: &Replayed<ThreePhaseCommit>) {
+    if let Some(node) = event.node
+        && event.ran(Line::TakeOver)
+    {
+        COLUMNS.take_over(phases, node);
+    }
     for outgoing in &event.sent {
         let (txn, message) = match &outgoing.body {
             Msg::Prepare { txn, key, value } => (txn, Message::Prepare(key, value)),
@@ -30,7 +35,8 @@ pub(super) fn add(phases: &mut Phases, event: &Replayed<ThreePhaseCommit>) {
             Msg::Ack { txn } => (txn, Message::Plain(ACK)),
             Msg::Decision { txn, outcome } => (txn, Message::Decision(*outcome)),
             Msg::Ask { txn } => (txn, Message::Plain(ASK)),
-            Msg::Tell { txn, .. } => (txn, Message::Plain(TELL)),
+            Msg::Tell { txn, stage: Stage::Waiting, .. } => (txn, Message::Tell(YES_VOTE)),
+            Msg::Tell { txn, stage: Stage::PreCommitted, .. } => (txn, Message::Tell(PRE_COMMIT)),
         };
         COLUMNS.send(phases, *txn, message, outgoing.sent, outgoing.cause);
     }

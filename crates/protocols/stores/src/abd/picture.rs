@@ -32,7 +32,7 @@ pub(super) fn add(phases: &mut Phases, event: &Replayed<Abd>) {
         Some((node, View::Client(client))) => add_client(phases, node, client, event),
         Some((node, View::Server(server))) => {
             if let Some((round, UPDATE, arrow)) = phases.find(event.delivered)
-                && let Some(key) = first_value(&arrow.items).and_then(|it| it.key.as_deref()).map(Text::from)
+                && let Some(key) = used_key(round)
             {
                 let mut items = tagged(Some(&key), &server.register(&key));
                 if round.columns[UPDATE].name == WRITE_BACK && items.first() == arrow.items.first() {
@@ -52,8 +52,8 @@ pub(super) fn add(phases: &mut Phases, event: &Replayed<Abd>) {
         };
         let Some(round) = phases.round(key(*id)) else { continue };
         let used = if let Msg::Update { key, .. } = &message.body { Some(key.clone()) } else { used_key(round) };
-        let carried = register.map(|it| value(used.as_ref(), it.value.as_ref()));
-        round.columns[column].send(message.sent, carried.into_iter().map(Item::from).collect(), false);
+        let carried = register.into_iter().flat_map(|it| tagged(used.as_ref(), it).into_iter().take(1));
+        round.columns[column].send(message.sent, carried.collect(), false);
         if let Msg::Have { register, .. } = &message.truth {
             round.columns[QUERY].mark(message.sent.name.from).items = tagged(used.as_ref(), register);
         }
@@ -168,10 +168,12 @@ fn add_client(phases: &mut Phases, node: NodeId, client: &Client, event: &Replay
             ),
             (true, false) => told!("{who} returns {result} without writing it back", "{who} 没有写回就返回了 {result}"),
         };
-        round.outcome = vec![
-            result.into(),
-            Item::word(if ended.read { words("is read", "已读到") } else { words("is written", "已写入") }),
-        ];
+        round.outcome = if ended.read && ended.register.tag.writer.is_none() {
+            vec![Item::word(words("no value is read", "没有读到值"))]
+        } else {
+            let verb = if ended.read { words("is read", "已读到") } else { words("is written", "已写入") };
+            vec![result.into(), Item::word(verb)]
+        };
     }
     let Some(work) = client.work() else { return };
     if event.ran(Line::Query) || (event.ran(Line::ChooseTag) && settings.broken(Bug::NoQueryBeforeWrite)) {
