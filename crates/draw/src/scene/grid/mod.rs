@@ -75,7 +75,7 @@ pub(super) fn lay_out(grid: &Grid, room: Rect, setting: &Setting, scene: &mut Sc
     let heads = &grid.columns[..grid.columns.len() - grid.columns.iter().rev().take_while(is_hidden).count()];
     // The widths do not depend on columns that come and go, so the nodes stay.
     let shows_all = setting.is_of_problem || has_frames(heads) || node_columns(heads) > 0;
-    let needed = NARROWEST * if shows_all { heads.len() as f64 } else { 4.0 };
+    let needed = NARROWEST * if shows_all { heads.len().max(4) as f64 } else { 4.0 };
     let free = room.size.x - beside;
     let ring = if setting.has_inboxes { RING.0 } else { (0.4 * free).min(free - needed).clamp(RING.0, RING.1) };
     let width = if setting.has_inboxes { free - ring } else { (free - ring).min(LARGEST.x.max(needed)) };

@@ -136,7 +136,7 @@ impl Layout<'_> {
 
     /// The label of a hop keeps clear of the boxes along the `fingers`, if it can.
     fn add_hops(&mut self, fingers: &[Rect]) {
-        let mut badges = Vec::new();
+        let (mut badges, mut ways) = (Vec::new(), Vec::new());
         for (from, to, number) in self.ring.hops() {
             let pen = if self.setting.is_down(to) {
                 Pen::dashed(Colour::Danger, 2.25)
@@ -146,9 +146,10 @@ impl Layout<'_> {
             let Some([start, control, end]) = self.add_curve(from, to, pen) else { continue };
             let bend = self.bend(from, to);
             self.scene.bends.insert((from, to), bend);
+            ways.extend(start.boxes_along(control, end).map(|it| it.grown(5.0)));
             let along = |share: f64| start.along_curve(control, end, share);
             let beside = |by: f64| along(0.5).plus(end.minus(start).unit().right().times(by));
-            let places = [beside(16.0), beside(28.0), beside(44.0), beside(-16.0), beside(-28.0), beside(-36.0)];
+            let places = [16.0, 28.0, -16.0, -28.0, -36.0, 44.0].map(beside);
             let is_free =
                 |rect: &Rect| self.is_free(*rect) && !start.boxes_along(control, end).any(|it| it.overlaps(*rect));
             let is_shortcut = self.ring.arrows.iter().any(|it| it.0 == from && it.1 != to && it.2 == RingArrow::Next);
@@ -171,6 +172,8 @@ impl Layout<'_> {
             badges.push(Shape::text(text, rect.middle, Align::Middle, Font::SmallStrong, Colour::Surface));
         }
         self.scene.shapes.append(&mut badges);
+        // The label of a node would hide a short hop.
+        self.taken.append(&mut ways);
     }
 
     /// Returns its start, control point and end.
