@@ -26,7 +26,7 @@ impl Backdrop for ClusterView {
         self.paint_picture(surface, palette, glance);
     }
     fn nodes(&self) -> Vec<Rect> {
-        let nodes = self.ids().filter(|_| self.nodes.len() <= MOST_NODES).filter_map(|node| self.rect(node));
+        let nodes = self.ids().filter(|_| self.nodes.len() <= MOST_NODES).filter_map(|node| self.solid_part(node));
         nodes.chain(self.scene.iter().flat_map(|scene| scene.marks.iter().copied())).collect()
     }
     fn way(&self, message: &Message, _: &Glance) -> Option<Way> {

@@ -360,7 +360,8 @@ impl LaneLayout<'_> {
         let (ink, fill) = self.colours(bar);
         let solid = if self.is_faded(bar) { Pen::solid(Colour::StrongLine, 0.75) } else { Pen::solid(ink, 1.5) };
         let goes_on = bar.until > self.ruler.now && bar.until != Time::NEVER;
-        let is_unanswered = bar.until == Time::NEVER && self.is_request(bar);
+        // Dashes would leave nothing of one that has just begun.
+        let is_unanswered = bar.until == Time::NEVER && self.is_request(bar) && rect.size.x > INSET;
         let pen = if goes_on || is_unanswered { Pen::dashed(ink, 1.25) } else { solid };
         shapes.push(Shape::Box { rect, corner: CORNER, fill: Some(fill), pen: Some(pen) });
         if goes_on && bar.from <= self.ruler.now {

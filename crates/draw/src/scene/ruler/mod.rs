@@ -49,7 +49,8 @@ pub(super) fn lay_out(ruler: &Ruler, room: Rect, setting: &Setting, scene: &mut 
         LINE * if has_stamps { ((room.size.y - LINE * (tracks + 1.0)) / LINE).floor().clamp(1.0, 2.0) } else { 0.0 };
     let track = ((room.size.y - head - LINE - FOOT) / tracks).clamp(0.0, TRACK);
     let whole = Rect { middle: room.middle, size: point(room.size.x, head + track * tracks + FOOT + LINE) };
-    let plot = Rect::from_corner(whole.corner().plus(point(left, head)), point(room.size.x - left, track * tracks + FOOT));
+    let plot =
+        Rect::from_corner(whole.corner().plus(point(left, head)), point(room.size.x - left, track * tracks + FOOT));
     let scale = TimeScale::new(ruler, setting.past.times.as_ref(), plot);
     let stamps = ruler.stamps.iter().filter(|stamp| setting.shows(stamp.node) && scale.shows(stamp.at));
     let now = scale.x(ruler.now);
