@@ -20,6 +20,9 @@ const NARROWEST: f64 = 44.0;
 const TERM_ONLY: f64 = 18.0;
 /// The last so many entries of each log decide the width.
 const MEASURED: usize = 12;
+/// The ring takes at most so many empty columns, and leaves at least so many columns.
+const LENT: u64 = 2;
+const KEPT: u64 = 3;
 
 /// The arguments tell commands apart, so the name is shortened first: `w 0 3`.
 fn abbreviated(command: &str) -> String {
@@ -71,8 +74,26 @@ impl Table<'_> {
         if self.view.logs.caption.is_none() {
             count = count.min(last.max((free / 110.0).ceil() as u64));
         }
-        self.window = last.saturating_sub(count) + 1..last.max(count) + 1;
         self.cell.x = free / count as f64;
+        let lent = self.columns_for_ring(count, last);
+        count -= lent;
+        self.role += self.cell.x * lent as f64;
+        self.entries += self.cell.x * lent as f64;
+        self.window = last.saturating_sub(count) + 1..last.max(count) + 1;
+    }
+
+    /// How many of `count` columns go to the ring. In a run that is told, its labelled arrows need the room more than a
+    /// short log does.
+    fn columns_for_ring(&self, count: u64, last: u64) -> u64 {
+        let setting = self.setting;
+        let is_told = setting.caption != Some(Font::Caption) && !setting.is_of_problem && !setting.has_inboxes;
+        if !is_told || !self.is_ring || !self.is_wide {
+            return 0;
+        }
+        // What an entry has replaced stands beside it, after a word.
+        let replaced = self.rows.iter().map(|row| row.overwritten.len() as u64).max().unwrap_or(0);
+        let needed = last.saturating_add(if replaced > 0 { replaced + 2 } else { 0 });
+        count.saturating_sub(needed.max(KEPT)).min(LENT)
     }
 
     /// The first index at which an entry has just been overwritten, if a note stands here.

@@ -9,6 +9,9 @@ use crate::surface::Align;
 use netsplit_sim::card::{Words, words};
 use std::f64::consts::{FRAC_PI_2, PI};
 
+/// The distance between the places that are tried, in pixels.
+const STEP: f64 = 24.0;
+
 impl Table<'_> {
     pub(super) fn legend(&mut self) {
         if !self.is_ring || !self.setting.picked.is_empty() {
@@ -48,14 +51,18 @@ impl Table<'_> {
         LINE + GAP + Font::Small.width(self.setting.lang.of(text))
     }
 
-    /// Writes a text from the first free place on, and returns the box for its sample.
+    /// Writes a text from the first free place on, or else further left. Returns the box for its sample.
     fn explain(&mut self, text: Words, places: [f64; 2]) -> Option<Rect> {
         let (end, size) = (self.body.at(1.0, 1.0), point(self.explanation_width(text), LINE));
-        let rects = places.map(|x| Rect { middle: point(x + size.x / 2.0, end.y + HEAD / 2.0 + 1.0), size });
+        let further_left = (1..=((self.role - self.nodes) / STEP) as u32).map(|nth| self.role - STEP * f64::from(nth));
+        let mut rects = places
+            .into_iter()
+            .chain(further_left)
+            .map(|x| Rect { middle: point(x + size.x / 2.0, end.y + HEAD / 2.0 + 1.0), size });
         // The sample before another text is no label, so it needs room, too.
         let padded = size.plus(point(2.0 * (LINE + 2.0 * GAP), 0.0));
         let is_free = |it: &Rect| it.at(1.0, 0.0).x <= end.x && self.scene.is_free(Rect { size: padded, ..*it });
-        let rect = rects.into_iter().find(is_free)?;
+        let rect = rects.find(is_free)?;
         self.add(Shape::text(
             self.setting.lang.of(text).to_owned(),
             rect.at(1.0, 0.5),

@@ -31,7 +31,7 @@ const HEAD: f64 = 18.0;
 const RING_ROW: (f64, f64) = (34.0, 110.0);
 const GAP: f64 = 6.0;
 /// The room above the rows of a partition's side, for its caption.
-const SIDE_CAPTION: f64 = 15.0;
+const SIDE_CAPTION: f64 = 29.0;
 
 /// The logs, and what else their picture shows.
 pub(crate) struct LogsView<'a> {
@@ -196,11 +196,12 @@ impl<'a> Table<'a> {
         let count = self.rows.iter().filter(is_on_side).count() as f64;
         let below = self.rows[nth + 1..].iter().filter(is_on_side).count() as f64;
         let spare = (self.cell.y - self.band_height() - GAP).max(0.0);
+        let lacking = (SIDE_CAPTION - spare / 2.0).max(0.0);
         if count == 1.0 {
-            return even + SIDE_CAPTION.min(spare / 2.0);
+            return even + lacking.min(spare / 2.0);
         }
         // The last row stays, because a break may run below it.
-        even + below * spare.min(SIDE_CAPTION / (count - 1.0))
+        even + below * spare.min(lacking / (count - 1.0))
     }
 
     /// The border between a row and the one before.
