@@ -264,6 +264,7 @@ impl SpaceTimeView {
     /// Whether a message's label touches no other arrow and no lane, and leaves room for the subject's labels.
     fn is_only_at(&self, flight: &Flight, place: &Place) -> bool {
         let area = Area::of(place.at, place.phrase.width, 3.0, 2.0);
+        let around = Area::of(place.at, place.phrase.width, 2.0 * AWAY, 2.0 * AWAY);
         let crosses = |from: Point, to: Point| area.is_crossed(self.turned(from), self.turned(to));
         let is_on_lane = |lane| crosses(point(0.0, self.lanes.y(lane)), point(self.size.x, self.lanes.y(lane)));
         let is_in_the_way = |told: &Flight| {
@@ -271,6 +272,7 @@ impl SpaceTimeView {
             area.meets(Area { least: middle.minus(TOLD_LABEL.times(0.5)), most: middle.plus(TOLD_LABEL.times(0.5)) })
         };
         !self.arrows().any(|other| other.id != flight.id && crosses(other.from, other.to))
+            && !self.arrows().any(|other| other.end == End::Cross && around.holds(self.turned(other.to)))
             && !self.lanes.visible().any(is_on_lane)
             && !self.told_flights.iter().any(is_in_the_way)
     }
@@ -366,18 +368,21 @@ impl SpaceTimeView {
     pub(super) fn is_minor(&self, flight: &Flight, trace: &Trace) -> bool {
         let is_refusal = || self.readings.content(flight.id).is_none_or(|it| it.agrees == Some(false));
         self.fades_messages()
-            && match trace.message(flight.id).map(|row| row.fate) {
-                Some(Fate::Delivered(event)) => {
+            && trace.message(flight.id).is_some_and(|row| match row.fate {
+                Fate::Delivered(event) => {
                     // A request for a vote changes nothing that its receiver shows, but the vote does.
-                    let is_news = |row: &MessageRow| match row.fate {
-                        Fate::Delivered(arrival) => self.readings.stamp(arrival).is_some(),
-                        _ => false,
-                    };
-                    let has_effect = trace.sent_by(event).any(|(_, it)| it.tag.shape == Shape::Reply && is_news(it));
-                    !is_refusal() && self.readings.stamp(event).is_none() && !has_effect
+                    let mut answers = trace.sent_by(event).filter(|(_, it)| it.tag.shape == Shape::Reply);
+                    !is_refusal() && !self.has_effect(row, trace) && !answers.any(|(_, it)| self.has_effect(it, trace))
                 }
-                fate => fate == Some(Fate::InFlight),
-            }
+                fate => fate == Fate::InFlight,
+            })
+    }
+
+    /// Whether a message has changed a row of its receiver's lane, or has set off a broadcast, as the deciding vote does.
+    fn has_effect(&self, message: &MessageRow, trace: &Trace) -> bool {
+        let Fate::Delivered(event) = message.fate else { return false };
+        self.readings.stamp(event).is_some()
+            || (message.tag.shape == Shape::Reply && trace.sent_by(event).nth(1).is_some())
     }
 
     /// The messages to be labelled, each with its name and content, and with its content alone. A broadcast has one label,

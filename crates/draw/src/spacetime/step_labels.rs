@@ -44,7 +44,8 @@ impl SpaceTimeView {
         match flight.end {
             End::Cross => Emphasis::Lost,
             _ if self.merge.as_ref().is_some_and(|merge| merge.message == flight.id) => Emphasis::Explained,
-            _ if flight.shape == Shape::Reply && self.is_at_note && !self.has_many_messages => Emphasis::Plain,
+            // A figure of few messages has room for an acknowledgement's stamp.
+            End::Arrow if flight.shape == Shape::Reply && self.is_at_note && !self.has_many_messages => Emphasis::Plain,
             _ if flight.shape == Shape::Reply || (is_marker && snapshots.is_of_another(row.name.from, row.cause)) => {
                 Emphasis::Minor
             }

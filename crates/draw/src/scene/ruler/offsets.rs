@@ -150,7 +150,7 @@ fn add_scale(
         shapes.insert(0, Shape::line(point(left, y), point(now, y), Pen::dashed(Colour::StrongLine, 0.75)));
         let words = setting.lang.pick(words);
         let right = left + Font::Small.width(&words) + 12.0;
-        for y in [y + side * LINE / 2.0, y - side * LINE / 2.0] {
+        for y in [y + side * 0.6 * LINE, y - side * 0.6 * LINE] {
             let is_clear = |points: &[Point]| {
                 let beside = between(points, left, right);
                 beside.iter().all(|it| it.y < y - LINE / 2.0) || beside.iter().all(|it| it.y > y + LINE / 2.0)

@@ -206,3 +206,17 @@ fn markers_and_what_crosses_the_cut_stand_out() {
     );
     assert!(emphases("chandy-lamport/marker-not-first").contains(&Emphasis::CountedTwice));
 }
+
+#[test]
+fn a_vote_that_is_counted_and_its_request_are_not_faint() {
+    let (mut session, mut view) = start("raft/calm");
+    play(&mut *session, &mut view, 400);
+    view.hold_times(&(Time::ZERO..Time(400 * MS)));
+    play(&mut *session, &mut view, 400);
+    assert!(view.fades_messages());
+    for name in ["RequestVote", "RequestVoteReply"] {
+        let trace = session.trace();
+        let flights = view.rows.flights.iter().filter(|it| trace.message(it.id).unwrap().tag.name == name);
+        assert_eq!(flights.filter(|it| !view.is_minor(it, trace)).count(), 2, "{name}");
+    }
+}
