@@ -27,7 +27,7 @@ pub(super) fn add(phases: &mut Phases, event: &Replayed<Ping>) {
             round.columns[PING].send(message.sent, Vec::new(), false);
             round.columns[PONG].mark(from).items = vec![Item::word(words("waits", "等待"))];
         } else {
-            round.columns[PONG].send(message.sent, vec![Item::word(words("on its way", "还在路上"))], false);
+            round.columns[PONG].send(message.sent, Vec::new(), false);
         }
     }
     if let Some((round, PONG, arrow)) = phases.find(event.delivered)
