@@ -58,6 +58,12 @@ fn a_crashed_coordinator_is_told_before_anybody_notices() {
 }
 
 #[test]
+fn a_coordinator_decides_where_it_counts_and_each_side_of_a_partition_has_its_recovery() {
+    says("three-phase-commit/no-pre-commit-ack", 200, &["c1 3 of 3 yes votes commit"]);
+    says("three-phase-commit/partition", 600, &["p2 takes over", "Second recovery of", "p1 takes over"]);
+}
+
+#[test]
 fn a_first_bit_is_no_coin() {
     says("ben-or/intro", 35, &["p2 has 1", "p2 tosses 1"]);
 }

@@ -24,6 +24,8 @@ const MOST: usize = 400;
 const MOST_LABELS: usize = 3;
 /// Half the width of a cross, in pixels.
 const CROSS: f64 = 5.0;
+/// A cross moves by at most so many of those, to keep its line clear.
+const MOST_SHIFTS: u32 = 6;
 /// Thin amber and pink lines look like red ones, so they are grey in a round with lies.
 const REDDISH: [usize; 2] = [1, 4];
 
@@ -87,7 +89,7 @@ pub(super) fn lay_out(panel: &Panel, boxes: &Boxes, behind_marks: usize, setting
             if let Some(told) = told {
                 let end = if told.progress == Progress::Lost { it.cross } else { it.end };
                 scene.ways.push((arrow.id, Lane::straight(it.start, end)));
-                scene.wordings.push((arrow.id, subject::wording(arrow, told, column, setting)));
+                scene.wordings.push((arrow.id, subject::wording(arrow, told, column, &panel.round.title, setting)));
                 shapes.extend(dot(boxes, (arrow.name.from, nth), Colour::Accent));
                 if told.progress == Progress::Arrived {
                     shapes.extend(dot(boxes, (arrow.name.to, nth + 1), Colour::Accent));
@@ -177,6 +179,9 @@ impl<'a> Placed<'a> {
         let is_taken = to.size != DOT || column.arrows.iter().any(has_arrived_there);
         let cross =
             if is_taken { before_end((0.2 * start.distance(end)).clamp(3.0 * CROSS, 8.0 * CROSS)) } else { to.middle };
+        // On the receiver's lane, it moves left until the line passes the marks of the lanes between.
+        let mut shifted = (0..=MOST_SHIFTS).map(|steps| cross.minus(point(CROSS * f64::from(steps), 0.0)));
+        let cross = shifted.find(|it| !is_taken && !is_blocked(start, *it, 5.0)).unwrap_or(cross);
         let tip = match arrow.progress {
             Progress::Arrived if is_ignored => before_end(3.0 * CROSS),
             Progress::Arrived => end,

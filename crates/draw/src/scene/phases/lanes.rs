@@ -17,6 +17,8 @@ use netsplit_sim::{Manner, NodeId};
 const ROLE: (f64, f64) = (88.0, 16.0);
 /// The room that the halo of a marked node needs round it.
 const HALO: f64 = 10.0;
+/// A seat gives up no more of its height for that.
+const LEAST_SEAT: f64 = 28.0;
 /// The least room for the roles beside the nodes, so that the lanes stay in place when a role appears.
 const BESIDE: f64 = 48.0;
 /// A narrower picture has only the roles that are no wider than a node.
@@ -59,8 +61,12 @@ impl Lanes {
         };
         let size = point(
             widest,
-            if has_roles && !is_beside { height - ROLE.1 - 1.0 } else { (height - 2.0 * HALO).max(0.7 * height) }
-                .min(SEAT),
+            if has_roles && !is_beside {
+                height - ROLE.1 - 1.0
+            } else {
+                (height - 2.0 * HALO).max((0.85 * height).min(LEAST_SEAT))
+            }
+            .min(SEAT),
         );
         let rows: Vec<(NodeId, f64)> =
             nodes.iter().enumerate().map(|(nth, node)| (*node, corner.y + height * (nth as f64 + 0.5))).collect();

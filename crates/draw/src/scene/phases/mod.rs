@@ -176,7 +176,7 @@ fn title_and_outcome(panel: &Panel, setting: &Setting, scene: &mut Scene) {
     let Panel { round, area, .. } = *panel;
     let fill = if panel.is_faded { Colour::Well } else { Colour::PaleTone(panel.tone().unwrap_or(PLAIN)) };
     let band = Rect::from_corner(area.corner(), point(area.size.x, BAND));
-    let fits = |items: &[Item]| phrase(items, setting).width + 8.0 <= area.size.x;
+    let fits = |items: &[Item]| phrase(items, setting).width + 4.0 <= area.size.x;
     // Without headings there is room for a second line.
     let lines = |items: &'_ [Item]| match (1..items.len()).find(|nth| fits(&items[..*nth]) && fits(&items[*nth..])) {
         _ if fits(items) => Some(vec![items.to_vec()]),

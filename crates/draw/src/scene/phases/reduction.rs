@@ -3,7 +3,7 @@
 
 use super::{GAP, marks, span, subject};
 use crate::scene::setting::Setting;
-use netsplit_protocols::picture::{ANSWER, Column, Count, Phases, Progress, Round};
+use netsplit_protocols::picture::{ANSWER, Column, Count, Phases, Progress, Round, first_value};
 use netsplit_sim::card::{Words, words};
 
 /// The name of the only column of a round that is reduced as a whole.
@@ -19,7 +19,7 @@ const MOST_COLUMNS: f64 = 6.0;
 /// A round beside the subject's keeps at most so many columns, unless its last phase has more.
 const CONTEXT: usize = 3;
 /// With more lanes than this, labels have no room between them. The phases that have not begun then give up their width.
-const FEW_LANES: usize = 4;
+const FEW_LANES: usize = 3;
 /// What has come of the subject stays until its columns have only this share of that width.
 const LEAST_SHARE: f64 = 0.75;
 
@@ -71,7 +71,12 @@ pub(super) fn told(phases: &Phases, room: f64, setting: &Setting) -> Option<Vec<
     let began = |column: &Column| column.arrows.first().map(|it| it.id);
     let is_before = |it: &&Round| it.columns.iter().rev().find_map(began) < first.columns.iter().find_map(began);
     let mut related = first.related.iter().filter_map(|number| phases.rounds.iter().find(|it| it.number == *number));
-    let context = related.find(is_before).filter(|_| rounds.len() == 1).cloned();
+    // Coins owe nothing to the round before, so only a decision there is of interest.
+    let has_coins = first.start.values().any(|it| it.is_coin);
+    let has_decided = |it: &Round| {
+        it.columns.iter().flat_map(|it| it.marks.values()).any(|it| first_value(&it.items).is_some_and(|it| it.settled))
+    };
+    let context = related.find(is_before).filter(|it| rounds.len() == 1 && (!has_coins || has_decided(it))).cloned();
     if subject::is_exclusive(setting) {
         rounds.iter_mut().for_each(|round| leave_out_what_follows(round, setting));
     }

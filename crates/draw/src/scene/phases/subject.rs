@@ -43,7 +43,13 @@ pub(super) fn columns(round: &Round, setting: &Setting) -> Option<Range<usize>> 
 }
 
 /// A message's type and its value. The round's title and the marks have the rest.
-pub(super) fn wording(arrow: &PhaseArrow, message: &Message, column: &Column, setting: &Setting) -> Phrase {
+pub(super) fn wording(
+    arrow: &PhaseArrow,
+    message: &Message,
+    column: &Column,
+    title: &[Item],
+    setting: &Setting,
+) -> Phrase {
     if arrow.is_lie {
         let mut lie = Phrase::of(setting.lang.of(words("Lie:", "谎言：")).to_owned(), Look::Warning, false);
         lie.append(phrase(&arrow.items, setting));
@@ -51,6 +57,7 @@ pub(super) fn wording(arrow: &PhaseArrow, message: &Message, column: &Column, se
     }
     let (tag, value) = (message.row.tag.name, first_value(&arrow.items));
     let letters = |text: &str| text.replace(['-', ' '], "").to_lowercase();
+    let plain = |items: &[Item]| letters(&text(items, setting.names).en);
     // Some types have their value in their name.
     let bare = value.and_then(|it| tag.strip_suffix(&it.text)?.strip_suffix(' ')).unwrap_or(tag);
     let is_heading = letters(bare) == letters(column.name.en);
@@ -58,7 +65,7 @@ pub(super) fn wording(arrow: &PhaseArrow, message: &Message, column: &Column, se
     let mut wording = Phrase::of(name, Look::Name, false);
     if let Some(value) = value {
         wording.append(phrase(&[Item::from(value.clone())], setting));
-    } else if letters(&text(&arrow.items, setting.names).en) != letters(tag) {
+    } else if ![letters(tag), plain(title)].contains(&plain(&arrow.items)) {
         wording.append(phrase(&arrow.items, setting));
     }
     wording
