@@ -40,7 +40,7 @@ on("echo", (_, request) => {
     odd: "NaN",
     seen: ["a"],
   });
-  assert.equal(line.number, 8);
+  assert.equal(line.number, 10, "the wrong reply, and not the change beside it");
 });
 
 test("a change through another name has its own line", () => {
@@ -50,7 +50,6 @@ on("echo", (_, request) => {
   const mine = (table.mine ??= { up: 0, down: 0 });
   mine.down = 7;
   const other = {}; other.unrelated = 1;
-  reply(request, { echo: "wrong" });
 });`, "-w echo --node-count 1 --time-limit 1");
   assert.match(netsplit("why", link), /line 5: mine.down = 7;/);
 });

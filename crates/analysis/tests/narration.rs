@@ -149,6 +149,32 @@ fn a_reason_gives_no_value_that_the_handler_has_changed_before_its_condition() {
     assert_eq!(deciding_conditions(&*run, event).unwrap().0.en, "`seen == most` is true, with most = 1");
 }
 
+/// The reason of the first message that arrives.
+fn reason_of_script(script: &str) -> Option<String> {
+    let script = format!("on start {{ send ask() to peers }}\n{script}");
+    let run = of_steps(&format!("until = \"20ms\"\nnodes.node = 2\nprotocol.script = {script:?}"), &[]);
+    let (event, _) = run.trace().events().find(|(_, row)| matches!(row.what, What::Deliver(_))).unwrap();
+    deciding_conditions(&*run, event).map(|(text, _)| text.en)
+}
+
+#[test]
+fn a_function_that_only_computes_a_value_gives_no_reason() {
+    let half = "memory x = 0\nfunction half(n) {\n    if n == 0 { return 0 }\n    return n / 2\n}\n";
+    assert_eq!(reason_of_script(&format!("{half}on ask() {{\n    x = half(x) + 1\n}}")), None);
+    let count = "function count(most) {\n    if most < 1 { return }\n    x = half(x)\n}\n";
+    assert_eq!(
+        reason_of_script(&format!("{half}{count}on ask() {{\n    count(1)\n}}")).unwrap(),
+        "`most < 1` is false in `count`"
+    );
+}
+
+#[test]
+fn a_reason_gives_a_value_only_if_its_condition_does_not() {
+    let script = "memory owner = 1\non ask() {\n    if owner == 1 { owner = 2 }\n}";
+    assert_eq!(reason_of_script(script).unwrap(), "`owner == 1` is true");
+    assert_eq!(reason_of_script(&script.replace("== 1", "== 3")).unwrap(), "`owner == 3` is false, with owner = 1");
+}
+
 #[test]
 fn a_proposer_that_its_own_acceptor_refuses_does_not_blame_the_sender_of_a_promise() {
     let mut run = of_gallery_by_hand("paxos/sandbox");

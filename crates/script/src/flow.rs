@@ -62,6 +62,8 @@ pub struct Flow {
     pub effects: Vec<Effect>,
     /// What its conditions tested.
     pub tested: Sources,
+    /// The first lines of the functions that it called as statements, and not for their values.
+    pub procedures: BTreeSet<u16>,
 }
 
 /// The flow of the event that took a path, as [`Trace::path_of`] gives it, in a run with these `bugs`.
@@ -174,7 +176,13 @@ impl Walk<'_> {
             Deed::Call(Expr { term: Term::Intrinsic(Intrinsic::Abandon, _), .. }) => {
                 self.note(Output::Answer, *line, Sources::new());
             }
-            Deed::Call(value) | Deed::Start(_, value, _) => drop(self.sources([value], frame)),
+            Deed::Call(value) => {
+                if let Term::Call(number, _) = &value.term {
+                    self.flow.procedures.insert(self.design.functions[usize::from(*number)].line);
+                }
+                self.sources([value], frame);
+            }
+            Deed::Start(_, value, _) => drop(self.sources([value], frame)),
             Deed::Stop(_) | Deed::Fail(..) => {}
         }
         true

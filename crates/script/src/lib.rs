@@ -49,7 +49,7 @@ pub use intern::lasting;
 pub use mistake::{Mistake, Wrong};
 pub use node::ABANDONED;
 pub(crate) use node::ScriptNode;
-pub use node::{Answer, Disk, Letter, Line, PRINTED, Request, Script, Timer};
+pub use node::{Answer, Disk, Letter, Line, MISTAKE, PRINTED, Request, Script, Timer};
 pub use parameter::{ParameterValues, node_parameter, node_parameters, parameter_values};
 pub use picture::moments::Moment;
 pub use read::{Declared, LONGEST, design, highlight, read, vocabulary, warnings};

@@ -32,6 +32,8 @@ use timers::Timers;
 
 /// The key in a node's volatile state under which stands what its latest handler printed. No variable has this name.
 pub const PRINTED: &str = "print output";
+/// The name under which a node's state has the mistake that has stopped it.
+pub const MISTAKE: &str = "mistake";
 
 /// The variables on a node's disk.
 #[derive(Clone, Hash, Debug, Default)]
@@ -351,7 +353,7 @@ impl Serialize for ScriptNode {
             all.serialize_entry(PRINTED, &self.printed.0)?;
         }
         if let Some(mistake) = &self.mistake {
-            all.serialize_entry("mistake", mistake)?;
+            all.serialize_entry(MISTAKE, mistake)?;
         }
         all.end()
     }

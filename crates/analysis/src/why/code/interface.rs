@@ -90,6 +90,10 @@ pub(in crate::why) trait Code {
     fn reads(&self, _record: &Record, _event: EventId) -> BTreeSet<String> {
         BTreeSet::new()
     }
+    /// The variables that an event is known to have set, even to the values that they had.
+    fn writes(&self, _event: EventId) -> BTreeSet<String> {
+        BTreeSet::new()
+    }
     /// The words for each of some events.
     fn wordings(&self, record: &Record, events: &[Wanted]) -> Vec<Wording>;
     /// A change in words. Nothing if it would mean nothing to a reader.

@@ -224,7 +224,7 @@ impl Code for Program<'_> {
     fn wordings(&self, record: &Record, events: &[Wanted]) -> Vec<Wording> {
         let unknown = EventCode::default();
         let mut all = Vec::new();
-        for Wanted { event, outputs, .. } in events {
+        for Wanted { event, outputs, disputed } in events {
             let code = self.traced().get(event).unwrap_or(&unknown);
             let mut wording = Wording::default();
             if record[*event].input == Input::Timer(WAKE_TIMER) {
@@ -234,7 +234,10 @@ impl Code for Program<'_> {
                 let has_loss = outputs.iter().any(|it| matches!(it, Output::Message(id) if record[*id].is_lost));
                 let preferred = if has_loss { CallKind::Send } else { CallKind::Reply };
                 let sent = (!record[*event].sent.is_empty()).then_some(preferred);
-                let writer = outputs.iter().find_map(|output| match output {
+                // If the answer is wrong, a change beside it says nothing, unless that is in dispute too.
+                let disputed = &outputs[..*disputed];
+                let telling = if disputed.contains(&Output::Answer) { disputed } else { &outputs[..] };
+                let writer = telling.iter().find_map(|output| match output {
                     Output::Change(nth) => code.change_of(record[(*event, *nth)].variable())?.line,
                     _ => None,
                 });

@@ -2,6 +2,7 @@
 
 use super::built_in::narration;
 use super::interface::{Code, Output, Wanted, Wording};
+use crate::why::changes::Change;
 use crate::why::record::{Input, Record};
 use crate::why::recorder::SMALL_VALUE;
 use crate::why::text::{Detail, listed, same};
@@ -10,7 +11,7 @@ use crate::why::writes::variables_after;
 use netsplit_run::script::{Design, SourceLine};
 use netsplit_run::{Capabilities, Recorded, Session};
 use netsplit_script::script::running_design;
-use netsplit_script::{Flow, Source, flow};
+use netsplit_script::{Flow, MISTAKE, Source, flow};
 use netsplit_sim::{Bilingual, EventId, told};
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
@@ -54,6 +55,9 @@ impl<'a> Script<'a> {
         let all = Vec::from_iter(changes.chain(record[event].sent.iter().map(|id| Output::Message(*id))));
         let main = last(disputed).or(last(&all)).or(last(&[Output::Answer]));
         wording.line = main.and_then(|effect| self.design.line(effect.line)).map(|line| (line.row, line.text));
+        if record[event].changes.iter().any(|change| self.is_mistake(change) && change.new.is_string()) {
+            wording.remark = Some(told!("stops at a mistake in the script", "因脚本出错而停止"));
+        }
         let is_asked = matches!(record[event].input, Input::Message(_) | Input::Request(_));
         if record[event].changes_nothing && (is_asked || !record.has_effect(event)) {
             let value = |name: &str| record.value(event, name).map(|it| record.printer().value(it));
@@ -66,6 +70,12 @@ impl<'a> Script<'a> {
             }
         }
         wording
+    }
+
+    /// A node's state has its mistake beside its variables. A script may also have a variable of that name.
+    fn is_mistake(&self, change: &Change) -> bool {
+        let mut declared = self.design.memory.names.iter().chain(self.design.disk.names);
+        change.variable() == MISTAKE && declared.all(|name| *name != MISTAKE)
     }
 
     /// The row and the text of a whole condition. Its span leaves out the brackets at its ends.
@@ -89,13 +99,17 @@ impl<'a> Script<'a> {
         }
         let handler = path.first().map_or("", |first| block(first.row));
         let own: Vec<&str> = deciding.iter().filter(|it| block(it.row) == handler).map(|it| it.text.as_str()).collect();
-        deciding.retain(|condition| {
-            let function = names(block(condition.row)).nth(1);
-            own.is_empty()
-                || block(condition.row) == handler
-                || own.iter().any(|it| names(it).any(|it| Some(it) == function))
-        });
         let flow = self.flow(event);
+        let function = |row: u32| names(block(row)).nth(1).unwrap_or_default();
+        deciding.retain(|condition| {
+            if own.is_empty() {
+                // A function that only computes a value, such as a field of a message, has decided nothing.
+                flow.procedures.iter().any(|line| self.design.lines[usize::from(*line)].block == block(condition.row))
+            } else {
+                block(condition.row) == handler
+                    || own.iter().any(|it| names(it).any(|it| it == function(condition.row)))
+            }
+        });
         let read = variables_read(&flow);
         let mut all = Vec::new();
         for condition in &deciding[deciding.len().saturating_sub(MOST_CONDITIONS)..] {
@@ -109,13 +123,18 @@ impl<'a> Script<'a> {
             };
             let mut values = Vec::new();
             for name in read.iter().filter(|name| names(&condition.text).any(|it| it == *name)) {
-                // The value from before the event is not the one that was tested, or it says nothing more.
-                if is_rewritten(name) || condition.text == *name {
-                    continue;
+                // The value from before the event is not the one that was tested.
+                if !is_rewritten(name) {
+                    values.extend(value(name).and_then(|value| tested_value(condition, name, &value)));
                 }
-                values.extend(value(name).map(|it| same(format!("{name} = {it}"))));
             }
-            all.push((condition.row, with_values(outcome(&path, condition).unwrap_or_default(), &values)));
+            let mut outcome = outcome(&path, condition).unwrap_or_default();
+            // The names in a function's condition mean nothing in the handler.
+            if block(condition.row) != handler {
+                let function = function(condition.row);
+                outcome = told!([outcome], "{outcome} in `{function}`", "`{function}` 中的 {outcome}");
+            }
+            all.push((condition.row, with_values(outcome, &values)));
         }
         all
     }
@@ -167,8 +186,8 @@ impl Code for Script<'_> {
         // Readers of a script know its messages by their fields.
         record.messages.iter_mut().for_each(|message| message.description = None);
         for (id, event) in (0..).map(EventId).zip(&mut record.events).filter(|(_, it)| it.input == Input::Start) {
-            let outputs: Vec<_> = self.flow(id).effects.iter().map(|effect| effect.output).collect();
-            event.changes.retain(|change| outputs.contains(&netsplit_script::Output::Variable(change.variable())));
+            let written = self.writes(id);
+            event.changes.retain(|change| written.contains(change.variable()));
         }
     }
 
@@ -176,8 +195,22 @@ impl Code for Script<'_> {
         self.variables_read(event)
     }
 
+    fn writes(&self, event: EventId) -> BTreeSet<String> {
+        let mut all = BTreeSet::new();
+        for effect in self.flow(event).effects {
+            if let netsplit_script::Output::Variable(name) = effect.output {
+                all.insert(name.to_owned());
+            }
+        }
+        all
+    }
+
     fn wordings(&self, record: &Record, events: &[Wanted]) -> Vec<Wording> {
         events.iter().map(|it| self.wording(record, it.event, &it.outputs[..it.disputed])).collect()
+    }
+
+    fn change_text(&self, record: &Record, change: &Change) -> Option<Bilingual> {
+        (!self.is_mistake(change)).then(|| change.text(record.printer()))
     }
 
     fn lines(&self, event: EventId, in_full: bool) -> Vec<Detail> {
@@ -228,6 +261,13 @@ pub(in crate::why) fn outcome(path: &[SourceLine], condition: &SourceLine) -> Op
 
 fn outcome_text(text: &str, is_true: bool) -> Bilingual {
     if is_true { told!("`{text}` is true", "`{text}` 为真") } else { told!("`{text}` is false", "`{text}` 为假") }
+}
+
+/// `term = 2`, for a name in a condition. Nothing if the condition's outcome says that already.
+pub(in crate::why) fn tested_value(condition: &SourceLine, name: &str, value: &str) -> Option<Bilingual> {
+    let words: Vec<&str> = condition.text.split_whitespace().collect();
+    let is_said = words == [name] || words == [name, "==", value] || words == [name, "!=", value];
+    (!is_said).then(|| same(format!("{name} = {value}")))
 }
 
 /// An outcome, with the values that it rests on.
