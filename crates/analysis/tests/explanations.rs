@@ -1,5 +1,6 @@
 //! Explanations of every kind of failure name the step and the line at fault.
 
+mod causes;
 mod told;
 
 use netsplit_analysis::flaws::flaws;

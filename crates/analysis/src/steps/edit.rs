@@ -1,8 +1,8 @@
 //! Changes of steps. Each gives steps that can be followed; whether that run still fails is for the caller to try.
 
-use super::{Action, Delivery, Expiry, ExtraMessages, Step, Steps};
-use netsplit_sim::{EventId, Span};
-use std::collections::BTreeSet;
+use super::{Action, Delivery, Expiry, ExtraMessages, Message, Step, Steps};
+use netsplit_sim::{EventId, MsgId, Span};
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 impl Steps {
@@ -53,6 +53,55 @@ impl Steps {
     /// Without the repeated timeouts. They still happen, but nothing waits for them.
     pub fn without_repeats(&self) -> Steps {
         self.without(&|_, step| matches!(step.action, Action::Timeout(it) if it.is_repeat && it.expiry == Expiry::Free))
+    }
+
+    /// As if some `hindered` messages had got through, which are sorted. Each takes the place of its retry, and the timeouts go
+    /// that have led to the retry.
+    pub(crate) fn without_retries(&self, hindered: &[MsgId]) -> Steps {
+        let sent = Vec::from_iter(self.list.iter().flat_map(|step| &*step.sent));
+        let mut first_attempts: BTreeMap<MsgId, Message> = BTreeMap::new();
+        let mut timeouts = BTreeSet::new();
+        let mut kinds = BTreeSet::new();
+        for (place, first) in sent.iter().enumerate() {
+            if hindered.binary_search(&first.id).is_err() || !kinds.insert(first.kind) {
+                continue;
+            }
+            for retry in sent[place + 1..].iter().filter(|it| it.kind == first.kind) {
+                let Some(timeout) = self.timeout_before(retry).filter(|it| *it > first.cause) else { break };
+                timeouts.insert(timeout);
+                if hindered.binary_search(&retry.id).is_err() {
+                    first_attempts.insert(retry.id, **first);
+                    break;
+                }
+            }
+        }
+        let renamed = self.filter_map(&mut |_, step| {
+            let mut step = step.clone();
+            if let Action::Arrival(message, _) | Action::Intervention(_, Some(message)) = &mut step.action {
+                if first_attempts.values().any(|first| first.id == message.id) {
+                    return None;
+                }
+                *message = first_attempts.get(&message.id).copied().unwrap_or(*message);
+            }
+            Some(step)
+        });
+        renamed.without(&|_, step| matches!(step.action, Action::Timeout(_)) && timeouts.contains(&step.event))
+    }
+
+    /// The timeout that has set off a message, itself or through other messages.
+    fn timeout_before(&self, message: &Message) -> Option<EventId> {
+        let mut cause = message.cause;
+        for step in self.list.iter().rev() {
+            if step.event != cause || step.sent.is_empty() {
+                continue;
+            }
+            match &step.action {
+                Action::Timeout(_) => return Some(step.event),
+                Action::Arrival(received, _) => cause = received.cause,
+                _ => break,
+            }
+        }
+        None
     }
 
     /// Without some steps, and without the arrivals that follow from them. A delay or an early timeout leaves its step behind.

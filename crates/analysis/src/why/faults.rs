@@ -6,7 +6,7 @@ use netsplit_protocols::any::AnyWorld;
 use netsplit_run::program::unusual_crash;
 use netsplit_run::{Capabilities, Session, program};
 use netsplit_sim::trace::FaultRow;
-use netsplit_sim::{Bilingual, InterventionKind, Latency, Link, NodeId, Ratio, told};
+use netsplit_sim::{Bilingual, Clock, InterventionKind, Latency, Link, NodeId, Ratio, Time, told};
 use std::collections::BTreeMap;
 
 /// The characters for the names on one side of a partition.
@@ -131,6 +131,39 @@ pub(super) fn effect_in_words(
         },
         _ => return None,
     })
+}
+
+/// What a fault does to a node's clock at the time `now`: `the clock of n1 jumps 100ms forward`.
+pub(super) fn clock_in_words(node: &str, before: Clock, after: Clock, now: Time) -> Bilingual {
+    let old = before.read(now);
+    let new = after.read(now);
+    let mut parts = Vec::new();
+    if new > old {
+        parts.push(told!("jumps {} forward", "向前跳 {}", new.since(old)));
+    } else if new < old {
+        parts.push(told!("jumps {} back", "向后跳 {}", old.since(new)));
+    }
+    // The jump says how wrong the clock is only if it was right before.
+    if new != old && old != now {
+        parts.push(if new > now {
+            told!("is now {} ahead", "现在快了 {}", new.since(now))
+        } else if new < now {
+            told!("is now {} behind", "现在慢了 {}", now.since(new))
+        } else {
+            told!("is right again", "恢复准确")
+        });
+    }
+    let drift = Ratio::new(after.drift().unsigned_abs(), 1_000_000);
+    if after.drift() != before.drift() {
+        parts.push(match after.drift() {
+            1.. => told!("begins to run {drift} fast", "此后走快 {drift}"),
+            0 => told!("runs at the right speed again", "恢复正常速度"),
+            _ => told!("begins to run {drift} slow", "此后走慢 {drift}"),
+        });
+    }
+    let change = parts.into_iter().reduce(|all, next| told!([all, next], "{all} and {next}", "{all}，{next}"));
+    let change = change.unwrap_or_else(|| told!("stays as it is", "保持不变"));
+    told!([change], "the clock of {node} {change}", "{node} 的时钟{change}")
 }
 
 fn link_in_words(link: &Link) -> Bilingual {

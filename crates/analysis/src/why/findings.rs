@@ -198,8 +198,14 @@ impl<'a> Findings<'a> {
         }
         self.settings = unusual_settings(self.session, self.failure, until);
         let record = self.outline.record;
-        for fault in self.triggers.faults.iter().filter_map(|event| record.fault(*event)) {
+        for fault in self.triggers.faults.iter().chain(&self.triggers.needless).filter_map(|it| record.fault(*it)) {
             self.outline.add_fault(fault);
+        }
+        for forgotten in &self.triggers.forgotten {
+            self.outline.require(forgotten.reader);
+        }
+        for id in &self.triggers.late_messages {
+            self.outline.add_late_message(*id);
         }
         if let Some((edit, _)) = &self.triggers.neighbour {
             edit.add_to(&mut self.outline);
@@ -252,10 +258,11 @@ impl<'a> Findings<'a> {
         });
         let triggers = self.triggers.steps(outline);
         let decisive = self.decisive();
+        let decisive_step = decisive.as_ref().map(|(number, _)| *number);
         let conflicts = self.conflicts();
         let is_unnamed = conflicts.is_empty() && outline.code.is_narrated();
         for step in &mut steps {
-            step.is_decisive = decisive.as_ref().is_some_and(|(number, _)| *number == step.number);
+            step.is_decisive = decisive_step == Some(step.number);
             step.is_trigger = triggers.contains(&step.number);
             // A check in Rust names no variable, so a change that is merely needed must not pass for the wrong value.
             if let Some(fact) = failure.short_fact(step.event, step.node).filter(|_| is_unnamed) {
@@ -276,7 +283,7 @@ impl<'a> Findings<'a> {
             steps,
             arrows: arrows(outline),
             origin: decisive.map(|(_, text)| text).unwrap_or_default(),
-            trigger: self.triggers.text(outline).unwrap_or_default(),
+            trigger: self.triggers.sentences(outline, decisive_step),
             left_out: self.left_out(),
             ..Story::default()
         }

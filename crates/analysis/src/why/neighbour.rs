@@ -6,18 +6,26 @@
 //! It first leaves out each fault, from the failure backwards. If none is a trigger, it tries the timers and messages
 //! that were made to come early. Then it lets a lost message arrive, or swaps two events at one node. A run holds if it
 //! keeps every promise to its end, and for at least a second after the time of the failure.
+//!
+//! `needless.rs` rules out a fault that only moves later events. `late.rs` adds the messages that a run by hand holds back, and
+//! `forgotten.rs` the variables that a crash loses.
+
+mod forgotten;
+mod late;
+mod needless;
 
 use super::failure::Failure;
 use super::outline::Outline;
-use super::outline::steps::Importance;
 use super::record::request::Outcome;
 use super::record::{Fault, Input};
 use super::renumbering::Renumbering;
-use super::text::Sentence;
+use super::text::{Sentence, at_most, listed};
 use crate::flaws::flaws;
 use crate::replay::work;
+use crate::steps::Steps;
 use crate::tolerance::early_timeouts::lateness;
 use crate::tolerance::excess::overtaken;
+use forgotten::Forgotten;
 use netsplit_run::branches::Branches;
 use netsplit_run::link::encode;
 use netsplit_run::tree::Tree;
@@ -27,6 +35,7 @@ use netsplit_sim::{
     Bilingual, Control, EventId, Intervention, InterventionKind, Moment, MsgId, MsgName, Network, NodeId, Planned,
     Ratio, Target, Time, Trace, in_order, told,
 };
+use netsplit_text::words;
 use netsplit_text::words::bilingual_list;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -36,6 +45,8 @@ use std::ops::Range;
 const BUDGET: u64 = 400_000;
 /// A changed run is played so often at most, until its interventions hit their messages.
 const MOST_ATTEMPTS: usize = 8;
+/// The most late messages that a sentence names.
+const MOST_LATE: usize = 5;
 
 /// A run that differs from a failing one by one small change, and holds.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -68,6 +79,12 @@ pub(super) struct Triggers {
     pub faults: Vec<EventId>,
     /// ...and whether something else is wrong without one of them.
     has_other_flaws: bool,
+    /// The faults without which the run holds only because its later requests and faults then miss.
+    pub needless: Vec<EventId>,
+    /// The messages that must come late or never in a run by hand, besides the neighbour's.
+    pub late_messages: Vec<MsgId>,
+    /// What the crashes that are triggers have lost.
+    pub forgotten: Vec<Forgotten>,
     /// One change after which the run holds, and the link to that run.
     pub neighbour: Option<(Edit, String)>,
     /// A timer without whose lateness the failure does not happen.
@@ -102,6 +119,8 @@ pub(super) struct Search<'a> {
     outline: &'a Outline<'a>,
     until: Time,
     spent: u64,
+    /// The run without the faults that were found needless. It is read when it is first needed.
+    steps: Option<Steps>,
 }
 
 /// A changed run that has been played.
@@ -134,10 +153,15 @@ impl Edit {
         }
     }
 
+    /// The message that it lets arrive.
+    fn message(self) -> Option<MsgId> {
+        if let Edit::Arrives(id) | Edit::Sooner(id, _) = self { Some(id) } else { None }
+    }
+
     /// Adds the steps that its sentence names.
     pub fn add_to(self, outline: &mut Outline) {
-        if let Edit::Arrives(id) | Edit::Sooner(id, _) = self {
-            outline.add_sender(id, Importance::Required);
+        if let Some(id) = self.message() {
+            outline.add_late_message(id);
         }
         if let Some(event) = self.event(outline)
             && !matches!(self, Edit::Without(_))
@@ -176,15 +200,27 @@ impl Edit {
                 (id, told!("is delayed until the timer `{timer}` has expired", "延迟到定时器 `{timer}` 到期之后"))
             }
         };
-        let message = &record[id];
-        let sent = message.sender.and_then(|sender| outline.number(sender)).unwrap_or(step);
-        let (kind, [from, to]) = (&message.kind, [message.from, message.to].map(|node| record.name(node)));
-        Some(told!(
-            [how],
-            "if {from}'s `{kind}` to {to} of step {sent} {how}",
-            "如果第 {sent} 步中 {from} 发给 {to} 的 `{kind}` {how}"
-        ))
+        let message = message_of_step(outline, id, step);
+        Some(told!([message, how], "if {message} {how}", "如果{message} {how}"))
     }
+}
+
+/// ``n1's `vote` to n2 of step 3``. `fallback` is the step to name if none has sent it.
+fn message_of_step(outline: &Outline, id: MsgId, fallback: usize) -> Bilingual {
+    let record = outline.record;
+    let message = &record[id];
+    let sent = message.sender.and_then(|sender| outline.number(sender)).unwrap_or(fallback);
+    let (kind, [from, to]) = (&message.kind, [message.from, message.to].map(|node| record.name(node)));
+    told!("{from}'s `{kind}` to {to} of step {sent}", "第 {sent} 步中 {from} 发给 {to} 的 `{kind}`")
+}
+
+/// `step 3`, or `steps 3 and 5`.
+fn steps_of(outline: &Outline, events: &[EventId]) -> Bilingual {
+    let numbers: BTreeSet<usize> = events.iter().filter_map(|event| outline.number(*event)).collect();
+    let numbers: Vec<String> = numbers.iter().map(usize::to_string).collect();
+    let noun = if numbers.len() > 1 { "steps" } else { "step" };
+    let steps = bilingual_list(numbers.iter().map(String::as_str));
+    told!([steps], "{noun} {steps}", "第 {steps} 步")
 }
 
 /// How a changed run ends that does not have the failure.
@@ -200,19 +236,52 @@ impl Triggers {
     /// The numbers of the steps that are triggers.
     pub fn steps(&self, outline: &Outline) -> BTreeSet<usize> {
         let changed = self.neighbour.as_ref().and_then(|(edit, _)| edit.event(outline));
-        self.faults.iter().chain(&changed).filter_map(|event| outline.number(*event)).collect()
+        let senders = self.late_messages.iter().filter_map(|id| outline.record[*id].sender);
+        self.faults.iter().copied().chain(changed).chain(senders).filter_map(|event| outline.number(event)).collect()
     }
 
-    pub fn text(&self, outline: &Outline) -> Option<Bilingual> {
+    /// All that the replays have shown of faults and messages. The `decisive_step` has a sentence of its own.
+    pub fn sentences(&self, outline: &Outline, decisive_step: Option<usize>) -> Bilingual {
+        let mut all = Vec::from_iter(self.text(outline));
+        for forgotten in self.forgotten.iter().filter(|it| outline.number(it.restart) != decisive_step) {
+            all.extend(forgotten.text(outline));
+        }
+        let also = if all.is_empty() { Bilingual::default() } else { told!(" also", "还") };
+        let late: Vec<_> = self.late_messages.iter().map(|id| message_of_step(outline, *id, 0)).collect();
+        if let [message] = &late[..] {
+            all.push(told!(
+                [also, message],
+                "The failure{also} needs {message} to come late or never. It does not happen if that message and any reply arrive at once.",
+                "这个故障{also}需要{message} 迟到或不到。如果这条消息及其回复立即到达，它就不会出现。"
+            ));
+        } else if !late.is_empty() {
+            let messages = listed(&at_most(late, MOST_LATE, ("messages", "条消息")));
+            all.push(told!(
+                [also, messages],
+                "The failure{also} needs these messages to come late or never: {messages}. It does not happen if one of them and any reply arrive at once.",
+                "这个故障{also}需要以下消息迟到或不到：{messages}。如果其中任何一条及其回复立即到达，它就不会出现。"
+            ));
+        }
+        if !self.needless.is_empty() {
+            let steps = steps_of(outline, &self.needless);
+            let (noun, them) = if self.needless.len() > 1 { ("faults", "them") } else { ("fault", "it") };
+            all.push(told!(
+                [steps],
+                "The failure does not need the {noun} in {steps}: it also happens without {them}, if the later requests and faults come at other times.",
+                "{steps}中的故障并非必需：去掉之后，只要调整后续请求和故障的时间，运行仍会同样出错。"
+            ));
+        }
+        Bilingual::joined(&all, words(" ", ""))
+    }
+
+    fn text(&self, outline: &Outline) -> Option<Bilingual> {
         let result = result_text(self.has_other_flaws);
         if self.faults.len() > 1 {
-            let numbers: Vec<String> = self.steps(outline).iter().map(usize::to_string).collect();
-            let noun = if numbers.len() > 1 { "steps" } else { "step" };
-            let steps = bilingual_list(numbers.iter().map(String::as_str));
+            let steps = steps_of(outline, &self.faults);
             return Some(told!(
                 [steps, result],
-                "The triggers are faults in {noun} {steps}: without any one of them, {result}.",
-                "诱因是第 {steps} 步中的故障：少了其中任何一个，{result}。"
+                "The triggers are faults in {steps}: without any one of them, {result}.",
+                "诱因是{steps}中的故障：少了其中任何一个，{result}。"
             ));
         }
         let edit = self
@@ -235,7 +304,7 @@ impl Triggers {
 impl<'a> Search<'a> {
     /// A changed run must hold `until` a time.
     pub fn new(session: &'a dyn Session, failure: &'a Failure, outline: &'a Outline<'a>, until: Time) -> Search<'a> {
-        Search { session, failure, outline, until, spent: 0 }
+        Search { session, failure, outline, until, spent: 0, steps: None }
     }
 
     /// Leaves out each fault, from the failure backwards. If none is a trigger, it tries the timers and messages that were
@@ -251,7 +320,13 @@ impl<'a> Search<'a> {
             self.leave_out_each(&early, &mut found);
         }
         if found.faults.is_empty() {
-            found.neighbour = self.losses_and_races().into_iter().find_map(|edit| {
+            // Letting such a message through would only move the later events again.
+            let record = self.outline.record;
+            let faults = found.needless.iter().filter_map(|event| record.fault(*event));
+            let hindered: Vec<MsgId> = faults.flat_map(|fault| needless::hindered(record, fault)).collect();
+            let mut edits = self.losses_and_races();
+            edits.retain(|edit| edit.message().is_none_or(|id| !hindered.contains(&id)));
+            found.neighbour = edits.into_iter().find_map(|edit| {
                 let trial = self.play(edit).filter(|trial| !trial.fails && self.is_well(&*trial.session, edit))?;
                 if !self.is_allowed(&*trial.session) {
                     return None;
@@ -263,6 +338,10 @@ impl<'a> Search<'a> {
             let on_time = planned(timer.due, Intervention::Fire(timer.node.into(), Some(timer.name.to_owned())));
             !self.is_spent() && self.play_with(None, &[on_time]).is_some_and(|trial| !trial.fails)
         });
+        found.forgotten = self.forgotten(&found.faults);
+        let named = found.neighbour.as_ref().and_then(|(edit, _)| edit.message());
+        found.late_messages = self.late_messages();
+        found.late_messages.retain(|id| Some(*id) != named);
         found
     }
 
@@ -286,18 +365,26 @@ impl<'a> Search<'a> {
     }
 
     fn leave_out_each(&mut self, faults: &[&Fault], found: &mut Triggers) {
+        let mut spared = Vec::new();
         for fault in faults.iter().rev() {
             found.has_untried |= self.is_spent();
-            let edit = Edit::Without(fault.event);
-            let Some(trial) = self.play(edit) else { continue };
-            if trial.fails {
+            if let Some(trial) = self.play(Edit::Without(fault.event))
+                && !trial.fails
+            {
+                spared.push((fault, trial));
+            }
+        }
+        // The second replays come last, so that they take no other fault's share of the budget.
+        for (fault, trial) in spared {
+            if self.is_needless(fault) {
+                found.needless.push(fault.event);
                 continue;
             }
             found.faults.push(fault.event);
             if !flaws(&*trial.session).is_empty() {
                 found.has_other_flaws = true;
             } else if found.neighbour.is_none() {
-                found.neighbour = self.link(&trial).map(|link| (edit, link));
+                found.neighbour = self.link(&trial).map(|link| (Edit::Without(fault.event), link));
             }
         }
     }
@@ -446,12 +533,9 @@ impl<'a> Search<'a> {
 
     /// Whether nothing else is wrong, and the promise is not kept by doing less: the story's requests still succeed.
     fn is_well(&self, other: &dyn Session, edit: Edit) -> bool {
-        if let Edit::Arrives(id) | Edit::Sooner(id, _) = edit {
-            let name = self.session.trace().message(id).map(|mail| mail.name);
-            let mut messages = other.trace().messages_in(0..other.trace().sent());
-            if !messages.any(|(_, mail)| Some(mail.name) == name && matches!(mail.fate, Fate::Delivered(_))) {
-                return false;
-            }
+        let mail = edit.message().and_then(|id| self.session.trace().message(id));
+        if mail.is_some_and(|mail| !has_delivered(other, mail.name)) {
+            return false;
         }
         let history = other.history();
         for (request, op) in self.outline.record.requests.iter().zip(self.session.history()) {
@@ -497,6 +581,11 @@ impl<'a> Search<'a> {
         }
         Some(added)
     }
+}
+
+fn has_delivered(run: &dyn Session, name: MsgName) -> bool {
+    let mut messages = run.trace().messages_in(0..run.trace().sent());
+    messages.any(|(_, mail)| mail.name == name && matches!(mail.fate, Fate::Delivered(_)))
 }
 
 /// Whether the network loses a message.

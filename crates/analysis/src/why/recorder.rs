@@ -1,7 +1,7 @@
 //! Replays a simulated run, and makes its [`Record`].
 
 use super::code::{Code, State};
-use super::faults::{effect_in_words, fault_in_words};
+use super::faults::{clock_in_words, effect_in_words, fault_in_words};
 use super::record::request::Request;
 use super::record::{Event, Fault, Input, Message, Record};
 use super::text::part;
@@ -12,7 +12,7 @@ use netsplit_run::state::tree;
 use netsplit_run::{Recorded, Session, program};
 use netsplit_sim::card::Item;
 use netsplit_sim::trace::{EventRow, Fate, MessageRow, What};
-use netsplit_sim::{EventId, InterventionKind, MsgId, MsgName, NodeId, Time, told};
+use netsplit_sim::{Clock, EventId, InterventionKind, MsgId, MsgName, NodeId, Time, told};
 use serde_json::Value;
 use std::collections::{BTreeMap, VecDeque};
 
@@ -36,6 +36,8 @@ struct Recorder<'a> {
     timers: BTreeMap<NodeId, Vec<(&'static str, Time)>>,
     /// When each timer was due that a `fire` has set to its own moment, and that has not expired yet.
     fired: BTreeMap<(NodeId, &'static str), Time>,
+    /// The clocks that faults have set.
+    clocks: BTreeMap<NodeId, Clock>,
     bytes: usize,
 }
 
@@ -62,6 +64,7 @@ pub(super) fn record(
         held_back: BTreeMap::new(),
         timers: BTreeMap::new(),
         fired: BTreeMap::new(),
+        clocks: BTreeMap::new(),
         bytes: 0,
     };
     for mut op in session.history().into_iter().filter(|op| op.invoked.0 <= last) {
@@ -104,6 +107,7 @@ impl Recorder<'_> {
             node: row.somewhere(),
             input,
             cause: row.cause.some(),
+            is_by_hand: self.session.trace().is_by_hand(event.0),
             ..Event::default()
         });
         for (id, mail) in self.session.trace().sent_by(event) {
@@ -177,6 +181,11 @@ impl Recorder<'_> {
         }
         if let Some(text) = effect_in_words(self.session, fault.kind, &fault.nodes, world) {
             fault.text = text;
+        }
+        if let (InterventionKind::Clock, &[node]) = (fault.kind, &fault.nodes[..]) {
+            let after = *world.clock(node);
+            let before = self.clocks.insert(node, after).unwrap_or_default();
+            fault.text = clock_in_words(&self.record.names[node.index()], before, after, world.moment().at);
         }
     }
 

@@ -5,7 +5,7 @@ use super::code::{Code, code_of};
 use super::record::Record;
 use super::recorder::record;
 use super::telling::inputs::input_text;
-use super::telling::messages::{fields_text, oddity, sent_text};
+use super::telling::messages::{fate, fields_text, oddity, sent_text};
 use super::text::{CHANGES, Detail, Sides, at_most, clauses, listed, same};
 use netsplit_run::{Capabilities, Session};
 use netsplit_sim::{Bilingual, EventId, Time, told};
@@ -61,8 +61,8 @@ pub(super) fn detailed(record: &Record, code: &dyn Code, events: &[EventId], in_
         if details.is_empty() {
             details.extend(wording.sentence.clone().map(|sentence| Detail::new(told!("rule", "规则"), sentence)));
         }
-        let sent =
-            at_most(sent_text(record, &record[event].sent, true, EventId::NONE), MOST_PARTS, ("messages", "条消息"));
+        let sent = sent_text(record, &record[event].sent, true, &|id| fate(record, id, EventId::NONE));
+        let sent = at_most(sent, MOST_PARTS, ("messages", "条消息"));
         let answers = record.answered_in(event).map(|it| told!("`{}` with {}", "`{}`：{}", it.text, it.answer_text));
         details.extend([
             Detail::new(told!("reads", "读取"), reads(record, code, event)),

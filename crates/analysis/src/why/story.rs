@@ -35,7 +35,7 @@ pub struct Story {
     /// What happens in the decisive step, if there is one.
     #[serde(with = "Sides")]
     pub origin: Bilingual,
-    /// The triggers: changes after which the run holds.
+    /// The triggers: changes after which the run holds. Then what crashes have lost, the late messages, and the needless faults.
     #[serde(with = "Sides")]
     pub trigger: Bilingual,
     /// How many events are no step.

@@ -12,6 +12,7 @@ use super::steps::{Chosen, Importance, Outline};
 use netsplit_sim::EventId;
 use netsplit_text::SharedSort;
 use std::cmp::Reverse;
+use std::collections::BTreeSet;
 
 /// A story is short if it has at most so many steps without its repetitions.
 const SHORT: usize = 40;
@@ -26,7 +27,11 @@ impl Outline<'_> {
         let usual = self.steps.values().filter(|step| if is_short { is_news(step) } else { step.matters() }).count();
         let last = self.steps.keys().next_back().copied();
         let mut ranked: Vec<_> = self.steps.iter_mut().collect();
-        ranked.shared_sort_by_key(|(event, step)| (!is_news(step), step.importance, Reverse(**event)));
+        // A request is a cause, and the steps after it only follow from it.
+        let requests: BTreeSet<EventId> = self.record.requests.iter().map(|request| request.asked).collect();
+        ranked.shared_sort_by_key(|(event, step)| {
+            (!is_news(step), step.importance, !requests.contains(*event), Reverse(**event))
+        });
         for (nth, (event, step)) in ranked.into_iter().enumerate() {
             let is_fixed = step.importance == Importance::Required || Some(*event) == last;
             step.is_folded = !is_fixed && nth >= most_steps.unwrap_or(usual);

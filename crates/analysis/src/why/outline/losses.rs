@@ -8,7 +8,7 @@ use crate::why::code::Output;
 use crate::why::dispute::Held;
 use crate::why::record::request::{Outcome, Request, Written};
 use crate::why::record::{ChangeId, Input, Message, Record};
-use crate::why::value::contains;
+use crate::why::value::{contains, path_text};
 use netsplit_sim::{EventId, MsgId, NodeId};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,8 +20,8 @@ const MOST_GAINS: usize = 4;
 /// How a value in dispute is lost.
 #[derive(Clone, Copy)]
 pub(in crate::why) enum Loss<'a> {
-    /// A node loses the value of a request.
-    Dropped(&'a Request),
+    /// A node loses the value of a request in this change.
+    Dropped(&'a Request, ChangeId),
     /// It has a service replace that value.
     Overwritten(&'a Request),
     /// The last message with it is lost.
@@ -53,11 +53,11 @@ impl<'a> Outline<'a> {
         let (mut dropped, mut undelivered) = (None, None);
         for value in &all {
             self.require(value.request.asked);
-            if let Some(event) = self.follow_variables(value, &values, held) {
+            if let Some(change @ (event, _)) = self.follow_variables(value, &values, held) {
                 // A service does as it is asked.
                 let loss = match record[event].cause.filter(|_| self.code.is_service(record, event)) {
                     Some(cause) => (cause, Loss::Overwritten(value.request)),
-                    None => (event, Loss::Dropped(value.request)),
+                    None => (event, Loss::Dropped(value.request, change)),
                 };
                 dropped.get_or_insert(loss);
             }
@@ -104,12 +104,15 @@ impl<'a> Outline<'a> {
                     own.iter().filter(|it| written.key.as_ref().is_some_and(|key| it.keys.contains(key))).count();
                 let is_written = is_own(request) && (request.writes.len() == 1 || users > 1);
                 let is_read = last.is_some_and(|last| last.asked != request.asked && has_read(last, written));
+                // An open write is no part of the contradiction if an earlier read has seen its value.
+                let was_read =
+                    own.iter().any(|it| it.asked != request.asked && it.keys.len() == 1 && has_read(it, written));
                 let holders = held.iter().filter(|it| written.is_at(&it.path, &it.value)).count();
                 let has_no_values = own.is_empty() && held.is_empty();
                 let is_changed = has_no_values && request.outcome != Outcome::Refused && self.is_in_conflict(written);
                 // Only a replay tells apart the many equal updates of a counter.
                 let is_summed = written.is_delta && self.code.has_variables();
-                if is_written || holders > 0 || is_read && users > 0 || is_changed || is_summed {
+                if is_written || holders > 0 || (is_read || was_read) && users > 0 || is_changed || is_summed {
                     let is_missing = !is_read && (held.is_empty() || holders < held.len());
                     values.push(Followed { request, written, is_missing });
                 }
@@ -130,16 +133,36 @@ impl<'a> Outline<'a> {
         })
     }
 
-    /// Returns the last event in which a node loses its only copy, if the failure lacks the value for that.
-    fn follow_variables(&mut self, value: &Followed, all: &[&Written], held: &[Held]) -> Option<EventId> {
+    /// The variables in which the failure has looked for a value, and which have held it at some time. A copy elsewhere, as in a
+    /// table of replies, does not help.
+    fn searched_variables(&self, value: &Followed, held: &[Held]) -> BTreeSet<String> {
+        let record = self.record;
+        let mut searched: BTreeSet<String> = held.iter().map(|it| path_text(&it.path[..1])).collect();
+        if let Some(last) = self.last_conflict() {
+            for request in record.answered_in(last) {
+                searched.extend(self.code.reads(record, request.asked));
+                searched.extend(self.code.reads(record, last));
+            }
+        }
+        let changes = || record.events[value.request.asked.index()..].iter().flat_map(|event| &event.changes);
+        searched.retain(|name| changes().any(|it| it.variable() == name && value.written.is_at(&it.path, &it.new)));
+        searched
+    }
+
+    /// Returns the last change in which a node loses its only copy, if the failure lacks the value for that.
+    fn follow_variables(&mut self, value: &Followed, all: &[&Written], held: &[Held]) -> Option<ChangeId> {
         let record = self.record;
         let reader = self.last_conflict().and_then(|event| self.server(event));
+        let searched = if value.is_missing { self.searched_variables(value, held) } else { BTreeSet::new() };
+        let is_searched = |change: &ChangeId| searched.is_empty() || searched.contains(record[*change].variable());
         // For each node, how many copies it has, and how many it has ever gained.
         let mut copies: BTreeMap<NodeId, (usize, usize)> = BTreeMap::new();
         let mut drops = Vec::new();
         for event in (value.request.asked.0..=self.end.0).map(EventId) {
             let Some(node) = record[event].node.filter(|node| !record.clients.contains(node)) else { continue };
-            let [gains, losses] = moves(record, event, value.written, all);
+            let [mut gains, mut losses] = moves(record, event, value.written, all);
+            gains.retain(is_searched);
+            losses.retain(is_searched);
             let (count, gained) = copies.entry(node).or_default();
             let had_copy = *count > 0;
             *count = (*count + gains.len()).saturating_sub(losses.len());
@@ -152,7 +175,7 @@ impl<'a> Outline<'a> {
             }
         }
         let is_gone = copies.values().all(|(count, _)| *count == 0);
-        let mut dropped = None;
+        let mut counted = Vec::new();
         for (node, loss) in drops {
             self.require_change(loss);
             let is_cleanup = record[loss].is_loss() && record.answered_in(loss.0).next().is_some();
@@ -160,10 +183,15 @@ impl<'a> Outline<'a> {
             let counts =
                 record.fault(loss.0).is_some() || is_checked && !is_cleanup && (is_gone || Some(node) == reader);
             if counts && value.is_missing && copies[&node].0 == 0 {
-                dropped = Some(loss.0);
+                counted.push(loss);
             }
         }
-        dropped
+        // A node that only follows another one in losing the value has not decided that.
+        let mut dropped = counted.pop()?;
+        while let Some(earlier) = counted.iter().find(|(event, _)| record[dropped.0].cause == Some(*event)) {
+            dropped = *earlier;
+        }
+        Some(dropped)
     }
 
     /// Adds the way of a value to some nodes. Returns the last message with it, if that is lost and its node never gets it.

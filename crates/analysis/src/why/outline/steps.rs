@@ -28,6 +28,8 @@ pub(in crate::why) struct Chosen {
     pub outputs: Vec<Output>,
     /// The other events that it tells: a restart's crash, and the faults that hit its messages or its timer.
     pub faults: Vec<EventId>,
+    /// Its messages that the failure needs to come late or never.
+    pub late: Vec<MsgId>,
     /// Whether an earlier step has done the same.
     pub is_repetition: bool,
     /// Whether it changes nothing that the failure depends on.
@@ -76,6 +78,14 @@ impl Outline<'_> {
     pub fn add_sender(&mut self, id: MsgId, importance: Importance) {
         if let Some(sender) = self.record[id].sender {
             self.add(sender, Some(Output::Message(self.record.original(id))), importance);
+        }
+    }
+
+    /// Adds the sender of a message that the failure needs to come late or never.
+    pub fn add_late_message(&mut self, id: MsgId) {
+        self.add_sender(id, Importance::Required);
+        if let Some(step) = self.record[id].sender.and_then(|sender| self.steps.get_mut(&sender)) {
+            step.late.push(id);
         }
     }
 

@@ -50,6 +50,8 @@ pub(super) struct Event {
     pub stopped: Option<&'static str>,
     /// If it is a timer: when that was due.
     pub due: Option<Time>,
+    /// Whether messages and timers wait for a person's moves.
+    pub is_by_hand: bool,
 }
 
 /// What sets an event off.

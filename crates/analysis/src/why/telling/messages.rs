@@ -47,13 +47,18 @@ fn with_content(Message { kind, .. }: &Message, content: &str) -> String {
     if content.is_empty() { kind.clone() } else { format!("{kind}({content})") }
 }
 
-/// Some messages, the equal ones together: `vote to n1, n2, and to n3 (lost)`. A fate counts up to the event `end`.
-pub(in crate::why) fn sent_text(record: &Record, sent: &[MsgId], in_full: bool, end: EventId) -> Vec<Bilingual> {
+/// Some messages, the equal ones together: `vote to n1, n2, and to n3 (lost)`. `fate_of` gives the words in brackets.
+pub(in crate::why) fn sent_text(
+    record: &Record,
+    sent: &[MsgId],
+    in_full: bool,
+    fate_of: &dyn Fn(MsgId) -> Bilingual,
+) -> Vec<Bilingual> {
     let mut groups: Vec<(Bilingual, Bilingual, BTreeSet<NodeId>)> = Vec::new();
     for id in sent {
         let message = &record[*id];
         let what = if in_full { message_text(record, message) } else { same(&message.kind) };
-        let fate = fate(record, *id, end);
+        let fate = fate_of(*id);
         if let Some((.., receivers)) = groups.iter_mut().find(|group| group.0 == what && group.1 == fate) {
             receivers.insert(message.to);
         } else {
@@ -78,7 +83,7 @@ pub(in crate::why) fn sent_text(record: &Record, sent: &[MsgId], in_full: bool, 
     told
 }
 
-/// What is unusual about a message's way. Empty if nothing is.
+/// What is unusual about a message's way up to the event `end`. Empty if nothing is.
 pub(in crate::why) fn fate(record: &Record, id: MsgId, end: EventId) -> Bilingual {
     let message = &record[id];
     let is_hit = |kind| record.faults.iter().any(|fault| fault.message == Some(id) && fault.kind == kind);
@@ -91,6 +96,8 @@ pub(in crate::why) fn fate(record: &Record, id: MsgId, end: EventId) -> Bilingua
         told!("lost: the link fails while it is on its way", "因途中链路中断而丢失")
     } else if message.is_lost {
         told!("lost", "丢失")
+    } else if is_hit(InterventionKind::Delay) && is_late {
+        told!("delayed, and still on its way at the end", "被延迟，到最后仍在途中")
     } else if is_hit(InterventionKind::Delay) {
         told!("delayed", "被延迟")
     } else if is_hit(InterventionKind::Duplicate) {

@@ -16,9 +16,12 @@ pub(in crate::why) fn loss_text(outline: &Outline, event: EventId, loss: Loss) -
     let step = outline.number(event)?;
     let node = record.name(record[event].node?);
     Some(match loss {
-        Loss::Dropped(it) => {
-            told!("{node} loses the value of `{}` in step {step}.", "{node} 在第 {step} 步丢掉了 `{}` 的值。", it.text)
-        }
+        Loss::Dropped(it, change) => told!(
+            "{node}'s `{0}` loses the value of `{1}` in step {step}.",
+            "{node} 的 `{0}` 在第 {step} 步丢掉了 `{1}` 的值。",
+            record[change].variable(),
+            it.text
+        ),
         Loss::Overwritten(it) => told!(
             "In step {step}, {node} sends the write that replaces the value of `{}`.",
             "{node} 在第 {step} 步发出的写入覆盖了 `{}` 的值。",

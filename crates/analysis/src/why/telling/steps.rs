@@ -258,14 +258,12 @@ impl Teller<'_> {
 
     /// In a protocol's own words, the receiver's step tells a message. So only the unusual fates are left to tell.
     fn sends(&self, in_full: bool) -> Vec<Bilingual> {
-        let Teller { record, event, outline, step, .. } = *self;
+        let Teller { record, event, step, .. } = *self;
         let mut sent: Vec<MsgId> = step.messages().collect();
-        let is_awaited = sent.iter().any(|id| record[*id].arrival_by(outline.end).is_none());
-        let end = if is_awaited { outline.end } else { EventId::NONE };
         let important = sent.len();
         sent.extend(record[event].sent.iter().filter(|id| !step.outputs.contains(&Output::Message(**id))));
         if self.wording.sentence.is_some() {
-            sent.retain(|id| !fate(record, *id, end).en.is_empty());
+            sent.retain(|id| !self.fate(*id).en.is_empty());
         } else {
             sent.retain(|id| self.answered().iter().all(|request| request.reply != Some(*id)));
         }
@@ -273,11 +271,27 @@ impl Teller<'_> {
         if sent.len() <= MOST_MESSAGES {
             sent.shared_sort();
         }
-        let mut groups = sent_text(record, &sent, in_full, end);
+        let mut groups = sent_text(record, &sent, in_full, &|id| self.fate(id));
         for group in &mut groups {
             *group = told!([group], "sends {group}", "发送 {group}");
         }
         at_most(groups, MOST_MESSAGES.max(important), ("messages", "条消息"))
+    }
+
+    /// What becomes of one of its messages, if that is unusual or the failure needs it.
+    fn fate(&self, id: MsgId) -> Bilingual {
+        let Teller { record, outline, step, .. } = *self;
+        // On the clock, the last messages are always on their way. By hand, any message may be left waiting.
+        let is_awaited = step.messages().any(|id| record[id].arrival_by(outline.end).is_none());
+        let end = if is_awaited || record[outline.end].is_by_hand { outline.end } else { EventId::NONE };
+        let fate = fate(record, id, end);
+        if !fate.en.is_empty() || !step.late.contains(&id) {
+            return fate;
+        }
+        match record[id].arrival.and_then(|arrival| self.cite(arrival)) {
+            Some(number) => told!("late: it arrives in step {number}", "迟到：第 {number} 步才到达"),
+            None => told!("late", "迟到"),
+        }
     }
 
     /// The story's requests that it answers.
