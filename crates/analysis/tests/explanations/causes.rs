@@ -46,7 +46,7 @@ on request go() { send open() to peers; reply }
 on open() { is_open = true }
 on request enter() { is_turned_away = not is_open; reply }
 invariant welcome { let n = nodes[1]
-    if n.is_open and n.is_turned_away and durable(nodes[0].lives) > 1 { fail \"was closed\" at n } }
+    if n.is_open == true and n.is_turned_away and durable(nodes[0].lives) > 1 { fail \"was closed\" at n } }
 ";
     let moves = "{ at = '0s', after = 2, by-hand = true }, { at = '1ms', invoke = 'n1', op.go = {} },
         { at = '2ms', crash = 'n1' }, { at = '3ms', restart = 'n1' }, { at = '4ms', invoke = 'n2', op.enter = {} },
@@ -116,7 +116,7 @@ invariant once { if durable(nodes[0].payments) > 1 { fail \"pays twice\" at node
     // The disk would not help here, and nothing else is claimed.
     let reset = format!("{script}on start {{ is_paid = false }}");
     let (_, why) = explained(of_script(&reset, &(adds(&["a", "a"]) + crash)), "once");
-    assert!(why.trigger.en.ends_with("and step 3 reads false instead of true."), "{}", why.trigger.en);
+    assert!(why.trigger.en.ends_with("and step 5 reads false instead of true."), "{}", why.trigger.en);
 }
 
 /// n1 connects with retries, and then sends an order. n2 carries out a duplicate, too.
@@ -129,7 +129,7 @@ on timer retry { connect() }
 on hello() from p { send welcome() to p }
 on welcome() from p { if not is_connected { is_connected = true; stop timer retry; send order() to p } }
 on order() { done += 1 }
-invariant once { if nodes[1].done > 1 { fail \"does it twice\" at nodes[1] } }
+invariant once { if nodes[1].done == 2 { fail \"does it twice\" at nodes[1] } }
 ";
 
 #[test]

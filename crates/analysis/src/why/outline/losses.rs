@@ -50,10 +50,15 @@ impl<'a> Outline<'a> {
         let forgotten = self.forgotten();
         let all = self.values_to_follow(held);
         let values: Vec<&Written> = all.iter().map(|it| it.written).collect();
+        let searched = self.searched_variables(held);
         let (mut dropped, mut undelivered) = (None, None);
         for value in &all {
             self.require(value.request.asked);
-            if let Some(change @ (event, _)) = self.follow_variables(value, &values, held) {
+            let mut last_copy = self.follow_variables(value, &values, held, &|_| true);
+            if value.is_missing && !searched.is_empty() {
+                last_copy = self.follow_variables(value, &values, held, &|name| searched.contains(name)).or(last_copy);
+            }
+            if let Some(change @ (event, _)) = last_copy {
                 // A service does as it is asked.
                 let loss = match record[event].cause.filter(|_| self.code.is_service(record, event)) {
                     Some(cause) => (cause, Loss::Overwritten(value.request)),
@@ -133,36 +138,36 @@ impl<'a> Outline<'a> {
         })
     }
 
-    /// The variables in which the failure has looked for a value, and which have held it at some time. A copy elsewhere, as in a
-    /// table of replies, does not help.
-    fn searched_variables(&self, value: &Followed, held: &[Held]) -> BTreeSet<String> {
-        let record = self.record;
+    /// The variables in which the failure has looked for a value. A copy elsewhere, as in a table of replies, does not help.
+    fn searched_variables(&self, held: &[Held]) -> BTreeSet<String> {
         let mut searched: BTreeSet<String> = held.iter().map(|it| path_text(&it.path[..1])).collect();
         if let Some(last) = self.last_conflict() {
-            for request in record.answered_in(last) {
-                searched.extend(self.code.reads(record, request.asked));
-                searched.extend(self.code.reads(record, last));
+            for request in self.record.answered_in(last) {
+                searched.extend(self.code.reads(self.record, request.asked));
+                searched.extend(self.code.reads(self.record, last));
             }
         }
-        let changes = || record.events[value.request.asked.index()..].iter().flat_map(|event| &event.changes);
-        searched.retain(|name| changes().any(|it| it.variable() == name && value.written.is_at(&it.path, &it.new)));
         searched
     }
 
-    /// Returns the last change in which a node loses its only copy, if the failure lacks the value for that.
-    fn follow_variables(&mut self, value: &Followed, all: &[&Written], held: &[Held]) -> Option<ChangeId> {
+    /// Returns the change in which a node loses its only copy `among` some variables, if the failure lacks the value for that.
+    fn follow_variables(
+        &mut self,
+        value: &Followed,
+        all: &[&Written],
+        held: &[Held],
+        among: &dyn Fn(&str) -> bool,
+    ) -> Option<ChangeId> {
         let record = self.record;
         let reader = self.last_conflict().and_then(|event| self.server(event));
-        let searched = if value.is_missing { self.searched_variables(value, held) } else { BTreeSet::new() };
-        let is_searched = |change: &ChangeId| searched.is_empty() || searched.contains(record[*change].variable());
         // For each node, how many copies it has, and how many it has ever gained.
         let mut copies: BTreeMap<NodeId, (usize, usize)> = BTreeMap::new();
         let mut drops = Vec::new();
         for event in (value.request.asked.0..=self.end.0).map(EventId) {
             let Some(node) = record[event].node.filter(|node| !record.clients.contains(node)) else { continue };
             let [mut gains, mut losses] = moves(record, event, value.written, all);
-            gains.retain(is_searched);
-            losses.retain(is_searched);
+            gains.retain(|change| among(record[*change].variable()));
+            losses.retain(|change| among(record[*change].variable()));
             let (count, gained) = copies.entry(node).or_default();
             let had_copy = *count > 0;
             *count = (*count + gains.len()).saturating_sub(losses.len());
