@@ -23,6 +23,8 @@ const HOW: Words = words(
     "Pick a timer, a request or a waiting message. The node then says here what it did, and why.",
     "请点击定时器、请求或等待中的消息。节点随后会在这里说明它做了什么，以及原因。",
 );
+const THEN: Words = words("Then ", "随后 ");
+const ANSWER: Words = words("It answers: ", "它的响应：");
 const RULE: Words = words("rule", "规则");
 /// More reasons than this would hide the picture.
 const MOST: usize = 9;
@@ -38,20 +40,30 @@ pub(crate) fn Reasons() -> Html {
     let is_told = state.story().is_some() || state.note().is_some() || (run.is_reading() && run.playing());
     let mut events = if is_told || run.editing { Vec::new() } else { describe::weightiest_events(run) };
     events.truncate(MOST);
-    // Finding a reason can take a replay.
-    let key = (events.clone(), events.first().and_then(|(_, event)| run.session().digest(*event)), language);
-    let reasons = use_memo(key, |(events, ..)| {
-        // The replay goes forward, and the latest event is the first here.
-        events.iter().rev().map(|(_, event)| describe::reason(run, *event, language)).collect::<Vec<_>>()
+    // The first card is marked, so it must tell the selected move, even if its node has done something weightier in this round.
+    let latest = run.explained_events().first().copied();
+    let selected = events.first().and_then(|&(node, weightiest)| {
+        latest.filter(|latest| *latest != weightiest && run.node_of(*latest) == Some(node))
     });
-    let told = events.iter().zip(reasons.iter().rev()).filter_map(|(&(node, event), reason)| {
+    // Finding a reason can take a replay.
+    let key = (events.clone(), selected, latest.and_then(|event| run.session().digest(event)), language);
+    let found = use_memo(key, |(events, selected, ..)| {
+        // The replay goes forward, and the latest event is the first here.
+        let reasons: Vec<_> = events.iter().rev().map(|(_, event)| describe::reason(run, *event, language)).collect();
+        (reasons, selected.and_then(|event| describe::reason(run, event, language)))
+    });
+    let (reasons, selected) = &*found;
+    let told = events.iter().zip(reasons.iter().rev()).enumerate().filter_map(|(place, (&(node, event), reason))| {
         let reason = reason.as_ref()?;
+        let selected = selected.as_ref().filter(|_| place == 0);
         Some(html! {
             <div class="reason" key={node.0} data-at={node.0.to_string()} data-reason={run.name(node).to_owned()}>
                 <p>
-                    <strong>{ sentence(&reason.action, language) }</strong>{ " " }
-                    if let Some(cause) = &reason.cause { <span>{ with_code(&sentence(cause, language)) }{ " " }</span> }
+                    { action_and_cause(reason, language) }
                     { for answer(run, event, language) }
+                    if let Some(selected) = selected {
+                        <span class="reason-selected">{ language.of(THEN) }{ action_and_cause(selected, language) }</span>
+                    }
                 </p>
                 { for rule(run, node, reason, language) }
             </div>
@@ -62,6 +74,15 @@ pub(crate) fn Reasons() -> Html {
             <>{ for told }</>
             if events.is_empty() && !is_told && state.has_inboxes() { <p class="faint">{ language.of(HOW) }</p> }
         </div>
+    }
+}
+
+fn action_and_cause(reason: &Reason, language: Language) -> Html {
+    html! {
+        <>
+            <strong>{ sentence(&reason.action, language) }</strong>{ " " }
+            if let Some(cause) = &reason.cause { <span>{ with_code(&sentence(cause, language)) }{ " " }</span> }
+        </>
     }
 }
 
@@ -79,9 +100,7 @@ fn answer(run: &CurrentRun, event: EventId, language: Language) -> Option<Html> 
     let request = picture::requests(session).into_iter().find(|it| it.node == row.node)?;
     let (answer, _) = request.answer.as_ref().filter(|(_, took)| request.invoked + *took >= row.at)?;
     let items = Items { names: run.names(), language };
-    Some(html! {
-        <span>{ language.either(&request.asked.label) }{ " " }{ items.all(&request.asked.items) }{ "→ " }{ items.all(answer) }</span>
-    })
+    Some(html! { <span class="reason-answer">{ language.of(ANSWER) }{ items.all(answer) }</span> })
 }
 
 /// A button that shows the rule among its neighbours in the pseudo-code. A lesson or a phone has no panel free for that.

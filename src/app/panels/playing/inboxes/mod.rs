@@ -140,6 +140,7 @@ fn inbox(app: &App, node: &NodeNow, stacks: &[Stack]) -> Html {
         is_unfolded.then_some("unfolded"),
         (lines - shown.len().min(lines) <= 1 && !is_unfolded).then_some("full"),
         (lines == 1).then_some("low"),
+        (own_lines + 2 * shown.len() <= lines).then_some("roomy"),
     );
     html! {
         <li key={id.0} {class} data-inbox={name.to_owned()} data-at={id.0.to_string()}
