@@ -46,13 +46,10 @@ fn told(session: &dyn Session) -> Vec<String> {
     let (mut before, mut told) = (Vec::<Moment>::new(), Vec::new());
     recording.watch(0..session.cursor().events, &mut |_, world| {
         let now = moments(recording, world).unwrap();
-        let lacks = |all: &[Moment], one: &Moment| {
-            all.iter().all(|it| (it.node, &it.text, &it.detail) != (one.node, &one.text, &one.detail))
-        };
-        for gone in before.iter().filter(|it| lacks(&now, it)) {
+        for gone in before.iter().filter(|it| now.iter().all(|other| !other.says_the_same(it))) {
             told.extend(gone.ended.iter().map(|text| format!("{} {}", session.names()[gone.node.index()], text.en)));
         }
-        for new in now.iter().filter(|it| lacks(&before, it)) {
+        for new in now.iter().filter(|it| it.begins_after(&before)) {
             let weight = if new.is_major { "!" } else { "" };
             let comma = if new.detail.en.is_empty() { "" } else { ", " };
             told.push(format!("{weight}{} {}{comma}{}", session.names()[new.node.index()], new.text.en, new.detail.en));
@@ -175,9 +172,9 @@ fn raft_marks_its_moments() {
     assert_eq!(
         told(&*play("raft", &[], 250, &N2_TAKES_OVER)),
         [
-            "!n1 wins term 1, with the votes of n1 and n2",
+            "!n1 wins term 1, counting the votes of n1 and n2",
             "!n1 stores A, at index 1 with term 1",
-            "!n2 wins term 2, with the votes of n2 and n3",
+            "!n2 wins term 2, counting the votes of n2 and n3",
             "!n2 stores B, at index 1 with term 2",
             "n3 stores B, at index 1 with term 2",
             "!n2 commits B, at index 1",
@@ -288,9 +285,9 @@ fn paxos_marks_its_moments_and_draws_its_ballots() {
             "!n1 decides A",
             "n3 decides A",
             "!n3 prepares ballot 23, wanting B",
-            "n1 promises 23, and reports A from ballot 11",
-            "n3 promises 23, and reports A from ballot 11",
-            "!n3 proposes A in ballot 23, with promises from n1 and n3"
+            "n1 promises 23, reporting A from ballot 11",
+            "n3 promises 23, reporting A from ballot 11",
+            "!n3 proposes A in ballot 23, counting promises from n1 and n3"
         ]
     );
     assert_eq!(
@@ -312,6 +309,31 @@ fn paxos_marks_its_moments_and_draws_its_ballots() {
             "n3 promised 23 accepted A in 23 decided A"
         ]
     );
+}
+
+#[test]
+fn a_ballot_with_two_values_shows_both_and_the_late_promise() {
+    // Only n2 accepts B. Its promise comes late, after n3 has proposed A with that of n1.
+    let steps = [
+        (1, "invoke = 'n2', op = { propose = { value = 'B' } }"),
+        (25, "partition = [['n2']]"),
+        (39, "heal = true"),
+        (40, "invoke = 'n3', op = { propose = { value = 'A' } }"),
+        (55, "delay = { from = 'n2', to = 'n3', nth = 3, by = '30ms' }"),
+    ];
+    let drawn = drawn(&*play("paxos", &[("if v != none { return }", "")], 110, &steps));
+    assert!(drawn.iter().any(|line| line.starts_with("promise:") && line.contains("n3 3 of 3 answers")), "{drawn:?}");
+    assert!(drawn.contains(&"A chosen B chosen".to_owned()), "{drawn:?}");
+}
+
+#[test]
+fn a_vote_is_a_moment_only_if_it_is_sent() {
+    let votes = |new: &str| {
+        let session = play("2pc", &[("send Vote(state != \"aborted\") to coordinator", new)], 25, &[BEGIN]);
+        Vec::from_iter(told(&*session).into_iter().filter(|moment| moment.starts_with("p1 votes")))
+    };
+    assert_eq!(votes("send Vote(false) to coordinator"), ["p1 votes no"]);
+    assert_eq!(votes(""), [""; 0]);
 }
 
 const BEGIN: (u32, &str) = (10, "invoke = 'c1', op = { begin = {} }");

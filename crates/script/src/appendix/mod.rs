@@ -20,14 +20,19 @@ use std::ops::Range;
 /// The declarations that only watch a run.
 const OBSERVERS: [&str; 6] = ["invariant", "eventually", "sometimes", "ghost", "moments", "picture"];
 
-/// The appendices of 0.1.8 that have been corrected since, each as its number of [`significant`] tokens and their digest. Drafts
+/// The released appendices that have been corrected since, each as its number of [`significant`] tokens and their digest. Drafts
 /// and links have them, and nobody has edited them.
-const RELEASED: [(usize, u64); 5] = [
+const RELEASED: [(usize, u64); 8] = [
+    // 0.1.8
     (1536, 0x840d_a694_743e_b4c4), // Raft
     (1587, 0xcf91_2d99_da4b_75b4), // Paxos
     (981, 0xa4c3_f630_5f65_8952),  // two-phase commit
     (1104, 0x3793_30e4_5991_ac66), // Spanner
     (1196, 0xa428_cdf6_88f8_bac8), // Chord
+    // 0.2.0
+    (1672, 0x3fda_c5cc_10fc_713f), // Raft
+    (1830, 0x130a_7661_77e1_8e48), // Paxos
+    (1134, 0xc864_b513_acff_06e3), // two-phase commit
 ];
 
 /// What a text changes of an original script.

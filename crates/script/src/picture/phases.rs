@@ -7,7 +7,7 @@ use crate::intern::lasting;
 use crate::mistake::Wrong;
 use crate::node::{Letter, Script};
 use crate::value::Value;
-use netsplit_common::picture::{ANSWERS, Column, Outgoing, Phases, Replayed, Round, first_value};
+use netsplit_common::picture::{ANSWERS, Column, Count, Outgoing, Phases, Replayed, Round, first_value};
 use netsplit_sim::card::{Item, Row, Words, words};
 use netsplit_sim::{Bilingual, told};
 
@@ -154,7 +154,7 @@ impl<'a> Rounds<'a> {
 
 fn draw_in_round(round: &mut Round, sent: &[Outgoing<Letter>], given: &Given) -> Result<(), Wrong> {
     if given.mark.name == "outcome" {
-        round.outcome = strong(given.label(0), usize::MAX);
+        add_outcome(round, strong(given.label(0), usize::MAX));
         return Ok(());
     }
     let name = given.words(1).en;
@@ -163,7 +163,34 @@ fn draw_in_round(round: &mut Round, sent: &[Outgoing<Letter>], given: &Given) ->
     match given.mark.name {
         "message" => send(column, sent, given)?,
         "note" => column.mark(given.node(0)?).items = strong(given.label(2), 1),
-        _ => column.mark(given.node(0)?).add(ANSWERS, &given.node_list(2)?, given.count(3)?, given.count(4)?),
+        _ => add_count(column, given)?,
+    }
+    Ok(())
+}
+
+/// A value that has come of a round stays. A second one stands beside it, because that is what a wrong rule leads to.
+fn add_outcome(round: &mut Round, label: Vec<Item>) {
+    let mut earlier = Vec::new();
+    for item in &round.outcome {
+        if let Item::Value(value) = item {
+            earlier.push(value.text.clone());
+        }
+    }
+    match first_value(&label).map(|value| earlier.contains(&value.text)) {
+        Some(false) if !earlier.is_empty() => round.outcome.extend(label),
+        Some(true) if earlier.len() > 1 => {}
+        _ => round.outcome = label,
+    }
+}
+
+/// It counts on when there are enough answers, because a wrong rule may act on a further one.
+fn add_count(column: &mut Column, given: &Given) -> Result<(), Wrong> {
+    let empty = Count { what: ANSWERS, from: Vec::new(), needed: given.count(3)?, of: given.count(4)? };
+    let count = column.mark(given.node(0)?).count.get_or_insert(empty);
+    for node in given.node_list(2)? {
+        if !count.from.contains(&node) {
+            count.from.push(node);
+        }
     }
     Ok(())
 }

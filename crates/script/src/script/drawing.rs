@@ -14,7 +14,8 @@ use crate::{Disk, Letter, Script, Value, Wrong};
 use netsplit_common::any::{AnyRecording, AnyWorld};
 use netsplit_common::picture::{Body, LatestRequest, Outgoing, Phases, Picture, PictureKind, Replayed};
 use netsplit_sim::trace::MessageRow;
-use netsplit_sim::{Bilingual, NodeId, Time, World, told};
+use netsplit_sim::{Bilingual, MsgId, MsgName, NodeId, Time, World, told};
+use netsplit_text::SharedSort;
 
 /// A picture has at most so many marks.
 const MOST_MARKS: usize = 2_000;
@@ -137,10 +138,25 @@ fn request(latest: &LatestRequest<Script>, deployment: &Deployment) -> Value {
 }
 
 /// A message as `node.sent` lists it.
-fn outgoing(message: &Outgoing<Letter>) -> Value {
-    let mut fields = message.body.as_map(message.sent.name);
-    fields.insert(Value::text("id"), Value::Number(message.sent.id.0.into()));
+fn outgoing(id: MsgId, name: MsgName, body: &Letter) -> Value {
+    let mut fields = body.as_map(name);
+    fields.insert(Value::text("id"), Value::Number(id.0.into()));
     Value::map(fields)
+}
+
+impl Drawing<'_, '_> {
+    /// The messages that have left a node in the latest event.
+    fn sent_by(&self, node: NodeId) -> Value {
+        if self.target != Target::Moments {
+            let own = self.sent.iter().filter(|it| it.sent.name.from == node);
+            return Value::list(own.map(|it| outgoing(it.sent.id, it.sent.name, &it.body)).collect());
+        }
+        // Moments get only the world. It has each message until the time at which that arrives or is lost.
+        let mut own = Vec::from_iter(self.world.in_flight().map(|(_, mail)| mail));
+        own.retain(|mail| mail.name.from == node && mail.name.copy == 0 && mail.cause.0 + 1 == self.world.events());
+        own.shared_sort_by_key(|mail| mail.id);
+        Value::list(own.into_iter().map(|mail| outgoing(mail.id, mail.name, &mail.body)).collect())
+    }
 }
 
 /// A variable on the disk of a crashed node.
@@ -193,9 +209,7 @@ impl Host for Drawing<'_, '_> {
                 let own = self.world.in_flight().filter(|(_, mail)| mail.name.from == node);
                 Ok(Value::list(own.map(|(_, mail)| Value::text(mail.body.name)).collect()))
             }
-            (Some(view), "sent") if view.value(name).is_none() => {
-                Ok(Value::list(self.sent.iter().filter(|it| it.sent.name.from == node).map(outgoing).collect()))
-            }
+            (Some(view), "sent") if view.value(name).is_none() => Ok(self.sent_by(node)),
             (Some(view), _) => view.look(name),
         }
     }
