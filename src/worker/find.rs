@@ -79,19 +79,21 @@ pub(super) fn notes_of(find: &Scenario, original: Option<&Scenario>) -> Option<S
     told.headline = Bilingual { en: fitted(&title.en), zh: fitted(&title.zh) };
 
     let scripts = original.and_then(Scenario::script).zip(find.script());
-    let mut search = Vec::new();
-    if let Some(note) = told.change.and_then(|place| told.notes.get_mut(place)) {
-        search.push(("acts-at", Tree::Int(note.event.0.into())));
+    let mut acts_at = Vec::new();
+    for place in &told.marked {
+        let note = &mut told.notes[*place];
+        acts_at.push(Tree::Int(note.event.0.into()));
         if scripts.is_some() && note.wrong.is_empty() {
             let node = session.trace().event(note.event).and_then(|row| row.somewhere());
             note.wrong.extend(node.map(|node| (node, told!("your change", "你的改动"))));
         }
     }
+    let mut search = vec![("acts-at", Tree::List(acts_at))];
     search.extend(scripts.map(|(original, changed)| edits_entry(original, changed)));
     let may_hold = told.original.as_ref().is_none_or(OriginalRun::blames_change);
     let with_rule = if may_hold { with_rule(find, scripts.map(|(original, _)| original)) } else { None };
     let with_rule = with_rule.map(|note| line("with-rule", &note));
-    Some(line("search", &table(search)) + &with_rule.unwrap_or_default() + &told.file(session.names()))
+    Some(line("search", &table(search)) + &with_rule.unwrap_or_default() + &told.file(&*session))
 }
 
 /// The file that says of a change that nothing was found, and what was `covered`.

@@ -29,7 +29,7 @@ test("a changed rule of Raft is told as an unsafe run, whose link leads back to 
   await becomes(() => page.locator(".guide h2").innerText(), /^Unsafe: n\d leads term/);
   await becomes(() => page.locator(".guide-words > .edits :is(del, ins)").allInnerTexts(), ["disk votedFor = none", "memory votedFor = none"]);
   assert.equal(await page.locator(".chip.ok").count(), 0);
-  assert.match(await page.locator(".acting-note .guide-text").textContent(), /change acts here/);
+  assert.match(await page.locator(".acting-note .guide-text").first().textContent(), /change acts here/);
   assert.deepEqual(await violations(page), []);
   await click(page, "with-rule");
   await page.locator(".guide .chip.ok").waitFor();

@@ -41,6 +41,6 @@ pub use find_error::{error_in, find_error};
 pub use find_remark::find_remark;
 pub use key_names::{PART_NAMES, SETTING_NAMES};
 pub use milestones::{Milestone, MilestoneKind, milestones};
-pub use misses::{Miss, misses};
+pub use misses::{Miss, missed_message_in_words, misses};
 pub use narration::narrate;
 pub use variant::variant_name;

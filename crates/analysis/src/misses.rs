@@ -4,8 +4,8 @@ use crate::replay::track_down;
 use crate::tolerance::early_timeouts::planned_faults;
 use netsplit_protocols::any::AnyWorld;
 use netsplit_run::{Recorded, Session, Tree};
-use netsplit_sim::trace::FaultRow;
-use netsplit_sim::{EventId, Intervention, InterventionKind, MsgName, NodeId, Planned, Target};
+use netsplit_sim::trace::{Fate, FaultRow};
+use netsplit_sim::{Bilingual, EventId, Intervention, InterventionKind, MsgName, NodeId, Planned, Target, told};
 use std::collections::BTreeMap;
 
 /// Why an intervention hit nothing.
@@ -48,6 +48,25 @@ pub fn misses(session: &dyn Session, first: EventId) -> BTreeMap<EventId, (Plann
         });
     }
     found
+}
+
+/// What to say of an intervention whose message was never sent, or has arrived before. The trace shows that without a replay.
+pub fn missed_message_in_words(session: &dyn Session, fault: &FaultRow) -> Option<Bilingual> {
+    let (name, trace) = (fault.aim.message?, session.trace());
+    let from = session.names().get(name.from.index())?;
+    let to = session.names().get(name.to.index())?;
+    let mut earlier = trace.messages_in(0..trace.sent_before(fault.event.0));
+    match earlier.rfind(|(_, row)| row.name == name).map(|(_, row)| row.fate) {
+        None => Some(told!(
+            "nothing happens: {from} has not sent {to} the message that this step is for",
+            "什么也没有发生：{from} 没有给 {to} 发送这一步所针对的消息"
+        )),
+        Some(Fate::Delivered(arrival)) if arrival < fault.event => Some(told!(
+            "nothing happens: the message from {from} to {to} has arrived already",
+            "什么也没有发生：{from} 发给 {to} 的消息已经到达"
+        )),
+        Some(_) => None,
+    }
 }
 
 /// The miss that the trace shows. A timer or a message counts as missed until a replay finds it.

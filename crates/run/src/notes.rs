@@ -45,8 +45,8 @@ pub struct Notes<C> {
 pub struct SearchResult {
     /// How the run's script differs from its original, if the search was about a change.
     pub edits: Vec<Edit>,
-    /// The event of the note in which the change or the bug acts.
-    pub acts_at: Option<EventId>,
+    /// The events of the notes in which the change or the bug acts.
+    pub acts_at: Vec<EventId>,
 }
 
 /// One sentence at an event of a run.

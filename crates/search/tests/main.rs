@@ -13,4 +13,5 @@ mod questions;
 mod retest;
 mod space;
 mod sweep;
+mod told_finds;
 mod tolerance;

@@ -1,9 +1,12 @@
 //! Every mechanical one-line change of the textbook scripts, and `disk` to `memory` in the other seven protocols, each with the
-//! answer that `changes.tsv` has for it. `NETSPLIT_BLESS=1` rewrites the answers, and keeps the reasons.
+//! answer that `changes.tsv` has for it. `NETSPLIT_BLESS=1` rewrites the answers, and keeps the reasons. The notes of each find must
+//! pass the checks of `told_finds.rs`.
 
+use crate::told_finds::mistakes_in_notes;
 use netsplit_analysis::flaws::flaws;
 use netsplit_run::script::with_other_script;
 use netsplit_run::{Scenario, gallery, open_to_judge};
+use netsplit_sample::sample;
 use netsplit_script::script::NO_MISTAKES;
 use netsplit_script::token::{Kind, Token, tokens};
 use netsplit_script::{Changed, appendix_line};
@@ -157,14 +160,14 @@ fn changes() -> Vec<Change> {
     all
 }
 
-/// What one round of the page's search answers, in a word, and what it adds to that.
-fn answer(Change { original, text, key }: &Change) -> (&'static str, String) {
+/// What one round of the page's search answers, in a word, what it adds to that, and its find.
+fn answer(Change { original, text, key }: &Change) -> (&'static str, String, Option<Scenario>) {
     let changed = match Changed::between(original.script().unwrap(), text) {
         Changed::Rules(script) => with_other_script(original, &script).expect(key),
-        Changed::Blinds(why) => return ("unknown", why.en),
+        Changed::Blinds(why) => return ("unknown", why.en, None),
         other => panic!("{key}: {other:?}"),
     };
-    let failure = |find: Scenario| {
+    let failure = |find: &Scenario| {
         let mut session = open_to_judge(find.clone()).unwrap();
         session.advance(find.until, u32::MAX);
         flaws(&*session)[0].1.subject()
@@ -173,19 +176,19 @@ fn answer(Change { original, text, key }: &Change) -> (&'static str, String) {
     while search.progress().percent < 100 {
         match search.turn().unwrap() {
             Some(Finding::Unsafe(find)) => {
-                let failure = failure(find.scenario);
-                return (if failure == NO_MISTAKES { "mistake" } else { "unsafe" }, failure);
+                let failure = failure(&find.scenario);
+                return (if failure == NO_MISTAKES { "mistake" } else { "unsafe" }, failure, Some(find.scenario));
             }
-            Some(Finding::Stalls(find)) => stall = Some(failure(find.scenario)),
+            Some(Finding::Stalls(find)) => stall = Some(find.scenario),
             None => {}
         }
     }
     let progress = search.progress();
     let doubt = why_change_is_unknown(&changed, &progress.covered, progress.sizes.iter().map(|it| it.runs).sum());
     match (stall, doubt) {
-        (Some(failure), _) => ("stalls", failure),
-        (None, Some(why)) => ("unknown", why.en),
-        (None, None) => ("nothing", String::new()),
+        (Some(find), _) => ("stalls", failure(&find), Some(find)),
+        (None, Some(why)) => ("unknown", why.en, None),
+        (None, None) => ("nothing", String::new(), None),
     }
 }
 
@@ -218,8 +221,9 @@ fn every_mechanical_change_gets_the_answer_of_the_table() {
         for _ in 0..std::thread::available_parallelism().map_or(1, usize::from) {
             scope.spawn(|| {
                 while let Some(change) = next() {
-                    let answer = answer(change);
-                    answers.lock().unwrap().insert(&change.key, answer);
+                    let (answer, detail, find) = answer(change);
+                    let mistakes = find.map(|find| mistakes_in_notes(&find, &change.original)).unwrap_or_default();
+                    answers.lock().unwrap().insert(&change.key, (answer, detail, mistakes));
                 }
             });
         }
@@ -227,7 +231,10 @@ fn every_mechanical_change_gets_the_answer_of_the_table() {
 
     let (answers, mut written, mut differences) = (answers.into_inner().unwrap(), HEAD.to_owned(), String::new());
     for Change { key, .. } in &changes {
-        let (answer, detail) = &answers[key];
+        let (answer, detail, mistakes) = &answers[key];
+        for mistake in mistakes {
+            differences += &format!("{key}: {mistake:?}\n");
+        }
         match table.get(key) {
             Some((known, why)) if known == answer => written += &format!("{key}\t{answer}\t{why}\n"),
             known => {
@@ -240,6 +247,17 @@ fn every_mechanical_change_gets_the_answer_of_the_table() {
         return std::fs::write(TABLE, written).unwrap();
     }
     assert!(differences.is_empty(), "{differences}");
+}
+
+/// The search for a stall takes a whole round, so only the test above has those.
+#[test]
+fn the_finds_of_unsafe_changes_of_two_phase_commit_are_told_truly() {
+    let table = table();
+    let is_quick = |change: &Change| change.original.name == TEXTBOOKS[0] && table[&change.key].0 == "unsafe";
+    for change in sample(changes().into_iter().filter(is_quick)) {
+        let (.., find) = answer(&change);
+        assert_eq!(mistakes_in_notes(&find.expect(&change.key), &change.original), [], "{}", change.key);
+    }
 }
 
 /// A check that is idle makes an answer unknown, so none may be in an original.
@@ -255,8 +273,8 @@ fn a_variable_that_nothing_uses_is_harmless_in_every_original() {
     for original in originals {
         let text = format!("{}\nmemory unused = 0\n", original.script().unwrap());
         let change = Change { key: original.name.clone(), original, text };
-        let answer = answer(&change);
-        wrong.extend((answer.0 != "nothing").then_some((change.key, answer)));
+        let (answer, detail, _) = answer(&change);
+        wrong.extend((answer != "nothing").then_some((change.key, answer, detail)));
     }
     assert_eq!(wrong, []);
 }

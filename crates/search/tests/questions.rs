@@ -1,7 +1,10 @@
 //! The answers of the course's questions about changed rules, held against the search.
 
+use crate::told_finds::{mistakes_in_notes, played};
+use netsplit_analysis::why::Failure;
 use netsplit_run::puzzle::{Effect, Puzzle, Question};
 use netsplit_search::hunt::change::{ChangeSearch, Finding};
+use netsplit_teaching::lesson::puzzle::play_solution;
 use netsplit_teaching::{PUZZLES, lesson};
 
 fn questions() -> Vec<(&'static str, Question)> {
@@ -34,6 +37,21 @@ fn a_short_search_refutes_no_answer() {
         if question.answer != Effect::Unsafe || name == "what-if-own-vote-is-not-noted" {
             assert_eq!(worst_found(&question, 10) == Effect::Unsafe, question.answer == Effect::Unsafe, "{name}");
         }
+    }
+}
+
+/// *Let Netsplit find it* tells this run.
+#[test]
+fn the_told_solution_of_a_question_reaches_its_goal() {
+    for (name, question) in questions().into_iter().filter(|(_, question)| question.answer == Effect::Unsafe) {
+        let lesson = lesson::read(lesson::text(name).unwrap()).unwrap();
+        let puzzle = lesson.puzzle.as_ref().unwrap();
+        let mut session = lesson::begin(&lesson).unwrap();
+        play_solution(puzzle, &mut *session);
+        let find = session.scenario().clone().with_deeds(session.interventions());
+        let told = Failure::all(&*played(&find)).first().expect(name).name;
+        assert!(puzzle.breaks.is_none_or(|goal| goal.name == told), "{name}: {told}");
+        assert_eq!(mistakes_in_notes(&find, &question.original), [], "{name}");
     }
 }
 

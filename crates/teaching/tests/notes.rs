@@ -53,6 +53,14 @@ fn the_changes_are_those_of_the_marked_nodes_since_the_note_before() {
 }
 
 #[test]
+fn a_find_has_one_event_at_which_its_change_acts_or_several() {
+    for (written, count) in [("7", 1), ("[7, 9]", 2), ("[]", 0)] {
+        let notes = read(&format!("search.acts-at = {written}\n{}", file(&["event = 7"])), None).unwrap();
+        assert_eq!(notes.search.unwrap().acts_at.len(), count);
+    }
+}
+
+#[test]
 fn a_file_beyond_the_limits_is_refused_with_the_limit() {
     let error = |text: String| read(&text, None).map(drop).unwrap_err().to_string();
     assert!(error(file(&[""; MOST_NOTES + 1])).contains("at most 20 notes"));

@@ -66,7 +66,7 @@ fn its_link_to_a_changed_rule_keeps_the_edit_and_the_notes() {
     assert_eq!(changed, Changed::Rules(today.replace("disk votedFor", "memory votedFor")));
     let file = notes::read(&text, Some(&run.scenario)).expect("notes");
     let search = file.search.expect("a search wrote them");
-    assert!(search.edits[0].now[0].starts_with("memory votedFor") && search.acts_at.is_some());
+    assert!(search.edits[0].now[0].starts_with("memory votedFor") && search.acts_at.len() == 1);
     assert!(file.with_rule.is_some());
     let mut session = notes::begin(&file.notes, &run.scenario, &run.interventions).expect("it can be played");
     let placed = place(&file.notes, &mut *session);

@@ -157,7 +157,7 @@ fn explain_played(
     let arrows: Vec<_> = story.arrows.iter().filter(|it| is_in_view(it.received.or(it.sent))).collect();
     events.extend(arrows.iter().filter_map(|arrow| Some(session.trace().message(arrow.message)?.cause)));
     let lost: BTreeSet<_> = arrows.iter().filter(|arrow| arrow.is_lost).map(|arrow| arrow.message).collect();
-    let decisive = findings.divergence.as_ref().and_then(|divergence| {
+    let decisive = findings.divergences.first().and_then(|divergence| {
         let mut step = detailed(record, &**code, &[divergence.event], true).pop()?;
         step.details.extend(divergence.details(session));
         Some(step)

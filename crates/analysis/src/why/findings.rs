@@ -24,6 +24,7 @@ use super::value::path_text;
 use crate::assumptions::{Assumption, Breach, breaches};
 use netsplit_run::{Scenario, Session};
 use netsplit_sim::{Bilingual, EventId, Localise, told};
+use netsplit_text::words;
 
 /// More broken assumptions would crowd out the contradiction.
 const MOST_BREACHES: usize = 2;
@@ -42,9 +43,9 @@ pub(super) struct Findings<'a> {
     /// Whether no set of events causes the failure, and whether it is told as a wait.
     is_timing: bool,
     is_wait: bool,
-    /// What causes the failure, and the step in which it acts.
+    /// What causes the failure, and the steps in which it acts.
     pub culprit: Option<Culprit>,
-    pub divergence: Option<Divergence>,
+    pub divergences: Vec<Divergence>,
     /// Whether the run is too long to look for that step.
     is_too_long: bool,
     /// What becomes of the run with the original of its script, if that is known.
@@ -86,7 +87,7 @@ impl<'a> Findings<'a> {
             is_timing,
             is_wait,
             culprit: None,
-            divergence: None,
+            divergences: Vec::new(),
             is_too_long: false,
             original: None,
             loss: None,
@@ -167,25 +168,26 @@ impl<'a> Findings<'a> {
         let blamed = blame(*session, failure, outline, &suspects);
         self.original = original;
         self.is_too_long = matches!(blamed, Err(NoStep::TooLong));
-        self.divergence = blamed.ok();
-        let Some(found) = &self.divergence else {
-            self.culprit = culprit(*session, failure, &suspects);
-            return;
+        self.divergences = blamed.unwrap_or_default();
+        self.culprit = match self.divergences.first() {
+            Some(found) => Some(found.culprit.clone()),
+            None => culprit(*session, failure, &suspects),
         };
-        self.culprit = Some(found.culprit.clone());
-        let mut first = Vec::new();
-        for nth in found.affected(record) {
-            if outline.code.change_text(record, &record[(found.event, nth)]).is_some() {
-                first.push(Output::Change(nth));
-                // What a restart has lost is in dispute, before it and after it.
-                if let Some(crash) = record.crash_before(found.event) {
-                    outline.add_changes(crash.nodes[0], &record[(found.event, nth)].path);
+        for found in &self.divergences {
+            let mut first = Vec::new();
+            for nth in found.affected(record) {
+                if outline.code.change_text(record, &record[(found.event, nth)]).is_some() {
+                    first.push(Output::Change(nth));
+                    // What a restart has lost is in dispute, before it and after it.
+                    if let Some(crash) = record.crash_before(found.event) {
+                        outline.add_changes(crash.nodes[0], &record[(found.event, nth)].path);
+                    }
                 }
             }
-        }
-        if let Some(step) = outline.require(found.event) {
-            step.outputs.retain(|output| !first.contains(output));
-            step.outputs.splice(..0, first);
+            if let Some(step) = outline.require(found.event) {
+                step.outputs.retain(|output| !first.contains(output));
+                step.outputs.splice(..0, first);
+            }
         }
     }
 
@@ -253,9 +255,8 @@ impl<'a> Findings<'a> {
         let Findings { session, failure, outline, .. } = self;
         let bug = self.culprit.as_ref().and_then(Culprit::bug);
         let wait = self.waits().into_iter().next().map(|sentence| sentence.text);
-        let mut steps = story_steps(outline, &self.held, &|event| {
-            self.divergence.as_ref().is_some_and(|it| it.is_like(*session, event))
-        });
+        let mut steps =
+            story_steps(outline, &self.held, &|event| self.divergences.iter().any(|it| it.is_like(*session, event)));
         let triggers = self.triggers.steps(outline);
         let decisive = self.decisive();
         let decisive_step = decisive.as_ref().map(|(number, _)| *number);
@@ -295,7 +296,7 @@ impl<'a> Findings<'a> {
         let said = original.localise();
         if !original.blames_change() {
             Some(said)
-        } else if self.divergence.is_some() {
+        } else if !self.divergences.is_empty() {
             None
         } else if self.is_too_long {
             Some(told!(
@@ -332,13 +333,21 @@ impl<'a> Findings<'a> {
             let (event, loss) = self.loss?;
             return outline.number(event).zip(loss_text(outline, event, loss));
         }
-        let divergence = self.divergence.as_ref()?;
-        let step = outline.number(divergence.event)?;
-        let culprit = divergence.culprit.name();
-        let text = told!([culprit], "{culprit} acts in step {step}.", "{culprit}在第 {step} 步起作用。");
-        let Some(instead) = divergence.instead(outline, MOST_VALUES) else { return Some((step, text)) };
-        let instead = capitalised(because(instead, divergence.reason(outline.record)));
-        Some((step, told!([text, instead], "{text} {instead}.", "{text}{instead}。")))
+        let first = outline.number(self.divergences.first()?.event)?;
+        let mut sentences = Vec::new();
+        for divergence in &self.divergences {
+            let Some(step) = outline.number(divergence.event) else { continue };
+            let culprit = divergence.culprit.name();
+            sentences.push(match divergence.is_again {
+                true => told!([culprit], "{culprit} acts again in step {step}.", "{culprit}在第 {step} 步再次起作用。"),
+                false => told!([culprit], "{culprit} acts in step {step}.", "{culprit}在第 {step} 步起作用。"),
+            });
+            if let Some(instead) = divergence.instead(outline.record, MOST_VALUES) {
+                let instead = capitalised(because(instead, divergence.reason(outline.record)));
+                sentences.push(told!([instead], "{instead}.", "{instead}。"));
+            }
+        }
+        Some((first, Bilingual::joined(&sentences, words(" ", ""))))
     }
 
     fn conflicts(&self) -> Vec<Conflict> {

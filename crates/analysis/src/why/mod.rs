@@ -63,7 +63,7 @@ pub use step::{Step, steps};
 pub use story::{Arrow, Conflict, Story, StoryStep};
 pub use text::{Detail, Sentence};
 pub use told::voice::{mistake_in_moments, moments_of_event};
-pub use told::{ToldRun, tell_failure};
+pub use told::{ToldNote, ToldRun, tell_failure};
 pub use value::{Printer, part_at, path_text};
 pub use writes::{Chain, ChainLink, FieldWrite, Reason, WriteSearch, writes};
 pub use writes::{last_change, variables_after};

@@ -6,6 +6,7 @@ use crate::terminal::Style;
 use netsplit_analysis::why::ToldRun;
 use netsplit_run::{Scenario, script};
 use netsplit_text::Localise;
+use netsplit_text::words::listed;
 use std::collections::BTreeSet;
 use std::io::Write;
 
@@ -43,15 +44,17 @@ pub fn print_notes(told: &ToldRun, out: &mut impl Write) -> std::io::Result<()> 
     print_text(&format!("{}.", told.headline.en), Some(Style::Bad), out)?;
     writeln!(out)?;
     for (index, note) in told.notes.iter().enumerate() {
-        let (mark, style) = if told.change == Some(index) { ('>', Some(Style::Doubtful)) } else { (' ', None) };
+        let (mark, style) = if told.marked.contains(&index) { ('>', Some(Style::Doubtful)) } else { (' ', None) };
         let margin = format!("{mark} {}  ", index + 1);
         print_indented(&margin, margin.len(), &note.text.en, style, out)?;
     }
     writeln!(out)?;
-    let verdict = match (&told.remark, told.change) {
+    let steps = Vec::from_iter(told.marked.iter().map(|index| (index + 1).to_string()));
+    let verdict = match (&told.remark, &steps[..]) {
         (Some(remark), _) => remark.en.clone(),
-        (None, Some(index)) => format!("The change acts in step {}.", index + 1),
-        (None, None) => told.original.as_ref().map(|it| it.localise().en).unwrap_or_default(),
+        (None, []) => told.original.as_ref().map(|it| it.localise().en).unwrap_or_default(),
+        (None, [step]) => format!("The change acts in step {step}."),
+        (None, _) => format!("The change acts in steps {}.", listed(steps.iter().map(String::as_str))),
     };
     print_text(&verdict, Some(Style::Doubtful), out)?;
     print_text("`--all` tells every event, with its values and lines", Some(Style::Faint), out)

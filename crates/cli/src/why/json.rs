@@ -44,7 +44,7 @@ fn notes(session: &dyn Session, told: &ToldRun) -> Value {
             "caption": note.caption.en,
             "look": Vec::from_iter(note.look.iter().map(|node| name(session, Some(*node)))),
             "wrong": Vec::from_iter(note.wrong.iter().map(|(node, _)| name(session, Some(*node)))),
-            "decisive": told.change == Some(index),
+            "decisive": told.marked.contains(&index),
         }));
     }
     all.into()

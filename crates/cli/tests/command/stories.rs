@@ -69,8 +69,9 @@ fn against_an_original_a_failure_is_told_in_notes() {
 The check says of n1: “pays twice”.
 
   1  n1 gets the request `pay` and sets paid = 1.
-> 2  n1 gets the request `pay` and sets paid = 2; `once` is violated. \
-The change acts here: the original would answer refused {reason: \"paid\"}, because `paid > 0` is true, with paid = 1.
+> 2  n1 gets the request `pay`, sets paid = 2 and answers `pay` with ok. \
+The change acts here: the original would answer refused {reason: \"paid\"}, because `paid > 0` is true, with paid = 1. \
+`once` is violated.
 
 The change acts in step 2.
 ";

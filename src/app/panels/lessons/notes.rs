@@ -131,7 +131,8 @@ fn step(app: &App, place: usize, note: &PlacedNote) -> Step {
         None => text.clone(),
     };
     let number = (note.at == run.cursor() && !run.shows_answer()).then(|| (place + 1).to_string());
-    let acting = run.told_find().filter(|find| find.acts_at == note.at.latest() && !notes::has_rule_on(run));
+    let is_here = |event: &_| Some(*event) == note.at.latest();
+    let acting = run.told_find().filter(|find| find.acts_at.iter().any(is_here) && !notes::has_rule_on(run));
     // The style sheet hides the others. Where the guide shares its height with the figure, they keep that from changing.
     let body = html! {
         <div class={classes!("note", (!note.marks.wrong.is_empty()).then_some("failure-note"), acting.map(|_| "acting-note"))} data-note={number}>

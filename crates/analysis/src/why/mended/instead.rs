@@ -3,17 +3,19 @@
 use super::replay::{Replayed, fields_in};
 use super::{Culprit, Divergence};
 use crate::why::changes::{Change, changes};
-use crate::why::code::script::{names, outcome, with_values};
-use crate::why::outline::Outline;
+use crate::why::code::script::{names, outcome, tested_value, with_values};
 use crate::why::record::request::answer_text;
 use crate::why::record::{Input, Record};
 use crate::why::text::{Detail, NODES, at_most, listed, same};
 use crate::why::value::size;
 use netsplit_run::script::Design;
 use netsplit_run::{Recorded, Session};
+use netsplit_script::MISTAKE;
 use netsplit_script::script::running_design;
 use netsplit_sim::{Bilingual, Localise, NodeId, Span, told};
 use netsplit_text::SharedSort;
+use serde_json::Value;
+use std::collections::BTreeSet;
 
 /// So many receivers are named, so many of the rules that a bug switches off, and so many conditions.
 const MOST_RECEIVERS: usize = 6;
@@ -22,99 +24,204 @@ const MOST_CONDITIONS: usize = 2;
 /// A difference is told if its two values have at most so many parts.
 const MOST_PARTS: usize = 10;
 
+/// The most visible thing that a node would do otherwise in a step.
+pub(in crate::why) enum Instead {
+    Answer(Value),
+    NoAnswer,
+    Send {
+        kind: &'static str,
+        to: Vec<NodeId>,
+    },
+    /// It would send no message of this type: to these nodes, or else at all.
+    NotSend {
+        kind: &'static str,
+        to: Vec<NodeId>,
+    },
+    /// The fields that would differ.
+    SendWith {
+        kind: &'static str,
+        fields: Vec<Change>,
+    },
+    /// It would send a node so many of them, and not as many as it has `sent`.
+    SendCount {
+        kind: &'static str,
+        to: NodeId,
+        count: usize,
+        sent: usize,
+    },
+    /// They would differ in a way that is too large to tell.
+    SendOther {
+        kind: &'static str,
+        to: NodeId,
+    },
+    /// The small parts of its variables that would differ.
+    Have(Vec<Change>),
+    /// A variable would differ in more than that.
+    HaveOther(String),
+    NoMistake,
+    StartTimer(&'static str, Span),
+    NotStartTimer(&'static str),
+    /// The step would not happen, because this timer would not expire.
+    NoTimeout(&'static str),
+    /// The same, because the script would have no such message.
+    NoSuchMessage(String),
+}
+
 impl Culprit {
     /// What sentences call it.
     pub fn name(&self) -> Bilingual {
         match self {
             Culprit::Bug(_) => told!("The bug", "缺陷"),
-            Culprit::Change { .. } => told!("The change", "改动"),
+            Culprit::Change { line: None, .. } => told!("The change", "改动"),
+            Culprit::Change { line: Some(line), .. } => told!("The change in line {line}", "第 {line} 行的改动"),
+        }
+    }
+
+    /// The words before a clause on what would be otherwise.
+    fn supposition(&self) -> Bilingual {
+        match self {
+            Culprit::Bug(_) => told!("without the bug, ", "若没有这个缺陷，"),
+            Culprit::Change { line: None, .. } => told!("in the original, ", "按原来的规则，"),
+            Culprit::Change { .. } => told!("without it, ", "若没有这处改动，"),
+        }
+    }
+}
+
+impl Instead {
+    /// The type of the step's messages that it is about.
+    pub fn sent_kind(&self) -> Option<&'static str> {
+        use Instead::{NotSend, SendCount, SendOther, SendWith};
+        match self {
+            NotSend { kind, .. } | SendWith { kind, .. } | SendCount { kind, .. } | SendOther { kind, .. } => {
+                Some(kind)
+            }
+            _ => None,
+        }
+    }
+
+    /// The first variable that it names.
+    pub fn variable(&self) -> Option<&str> {
+        match self {
+            Instead::Have(differences) => differences.first().map(Change::variable),
+            Instead::HaveOther(variable) => Some(variable),
+            _ => None,
+        }
+    }
+
+    /// As a clause about a node. It names at most so many values.
+    fn text(&self, record: &Record, culprit: &Culprit, node: &str, most_values: usize) -> Bilingual {
+        let supposed = culprit.supposition();
+        let is_original = matches!(culprit, Culprit::Change { line: None, .. });
+        let receivers = |to: &[NodeId]| {
+            listed(&at_most(to.iter().map(|it| same(record.name(*it))).collect(), MOST_RECEIVERS, NODES))
+        };
+        let what = match self {
+            Instead::Answer(answer) => told!("answer {}", "响应 {}", answer_text(record.printer(), answer)),
+            Instead::NoAnswer => told!("give no answer yet", "暂不响应"),
+            Instead::Send { kind, to } => {
+                let to = receivers(to);
+                told!([to], "send {kind} to {to}", "发送 {kind} 给 {to}")
+            }
+            Instead::NotSend { kind, to } if to.is_empty() => {
+                told!("send no {kind} in this step", "在这一步不发送 {kind}")
+            }
+            Instead::NotSend { kind, to } => {
+                let to = receivers(to);
+                told!([to], "send no {kind} to {to}", "不给 {to} 发送 {kind}")
+            }
+            Instead::SendWith { kind, fields } => {
+                let values = in_place_of(record, fields, most_values);
+                told!([values], "send {kind} with {values}", "发送 {kind}，其中 {values}")
+            }
+            Instead::SendCount { kind, to, count, sent } => told!(
+                "send {count} {kind} to {} instead of {sent}",
+                "给 {} 发送 {count} 条 {kind} 而不是 {sent} 条",
+                record.name(*to)
+            ),
+            Instead::SendOther { kind, to } => {
+                told!("send other {kind} messages to {}", "给 {} 发送不同的 {kind}", record.name(*to))
+            }
+            Instead::Have(differences) => {
+                let values = in_place_of(record, differences, most_values);
+                told!([values], "have {values}", "有 {values}")
+            }
+            Instead::HaveOther(variable) => told!("have another value in `{variable}`", "使 `{variable}` 取不同的值"),
+            Instead::NoMistake => told!("go on without a mistake", "继续运行而不出错"),
+            Instead::StartTimer(timer, length) => {
+                told!("start its timer `{timer}` for {length}", "启动 {length} 的定时器 `{timer}`")
+            }
+            Instead::NotStartTimer(timer) => told!("not start its timer `{timer}`", "不启动定时器 `{timer}`"),
+            Instead::NoTimeout(timer) => {
+                return told!(
+                    [supposed],
+                    "{supposed}no timer `{timer}` would expire here",
+                    "{supposed}这里不会有定时器 `{timer}` 到期"
+                );
+            }
+            Instead::NoSuchMessage(kind) if is_original => {
+                return told!("the original has no message {kind}", "原来的规则里没有 {kind} 消息");
+            }
+            Instead::NoSuchMessage(kind) => {
+                return told!([supposed], "{supposed}there is no message {kind}", "{supposed}就没有 {kind} 消息");
+            }
+        };
+        if is_original {
+            told!([what], "the original would {what}", "原来的规则会{what}")
+        } else {
+            told!([supposed, what], "{supposed}{node} would {what}", "{supposed}{node} 会{what}")
         }
     }
 }
 
 impl Divergence {
     /// What the node would do with the rule in place, as a clause. It names at most so many values.
-    pub fn instead(&self, outline: &Outline, most_values: usize) -> Option<Bilingual> {
-        let record = outline.record;
+    pub fn instead(&self, record: &Record, most_values: usize) -> Option<Bilingual> {
         let node = record.name(record[self.event].node?);
-        let what = self.most_visible_difference(outline, most_values);
-        let Culprit::Change { original, .. } = &self.culprit else {
-            let what = what?;
-            return Some(told!([what], "without the bug, {node} would {what}", "若没有这个缺陷，{node} 会{what}"));
-        };
-        if self.without.is_some() {
-            let what = what?;
-            return Some(told!([what], "the original would {what}", "原来的规则会{what}"));
+        Some(self.difference(record)?.text(record, &self.culprit, node, most_values))
+    }
+
+    /// In the answers, else in the messages, else in the state. Nothing unless a replay of the whole run has shown it.
+    pub fn difference(&self, record: &Record) -> Option<Instead> {
+        if !self.is_played {
+            return None;
         }
+        let with = &self.with;
+        let Some(without) = &self.without else { return self.missing_input(record) };
+        let mut differences = with.state.changes(&without.state);
+        let has_mistake = differences.iter().any(|it| it.variable() == MISTAKE && it.new.is_null());
+        differences.retain(|it| it.variable() != MISTAKE || !has_mistake);
+        // The culprit may have acted before without harm. What is left of that says least about this step.
+        let (written, earlier) = differences.into_iter().partition(|it| self.written.contains(it.variable()));
+        let (outputs, written) =
+            (in_answers(with, without).or_else(|| in_messages(with, without)), in_variables(written));
+        // Outputs that wait for the disk only seem to be missing.
+        let most_visible =
+            if with.is_writing == without.is_writing { outputs.or(written) } else { written.or(outputs) };
+        most_visible
+            .or(has_mistake.then_some(Instead::NoMistake))
+            .or_else(|| in_timers(with, without))
+            .or_else(|| in_variables(earlier))
+    }
+
+    fn missing_input(&self, record: &Record) -> Option<Instead> {
+        let Culprit::Change { original, .. } = &self.culprit else { return None };
         match record[self.event].input {
-            Input::Timer(timer) => Some(told!(
-                "in the original, no timer `{timer}` would expire here",
-                "按原来的规则，这里不会有定时器 `{timer}` 到期"
-            )),
+            Input::Timer(timer) => Some(Instead::NoTimeout(timer)),
             Input::Message(id) if fields_in(original, &record[id].kind).is_none() => {
-                Some(told!("the original has no message {}", "原来的规则里没有 {} 消息", record[id].kind))
+                Some(Instead::NoSuchMessage(record[id].kind.clone()))
             }
             _ => None,
         }
     }
 
-    /// In the answers, else in the messages, else in the state. The excerpt may have other values than the run, so a value
-    /// counts only if the run has it too.
-    fn most_visible_difference(&self, outline: &Outline, most_values: usize) -> Option<Bilingual> {
-        let record = outline.record;
-        let with = &self.with;
-        let without = self.without.as_ref()?;
-        let in_run: Vec<_> = record[self.event].sent.iter().map(|id| &record[*id]).collect();
-        if with.answers != without.answers && record.answered_in(self.event).map(|it| &it.answer).eq(&with.answers) {
-            return Some(match without.answers.first() {
-                Some(answer) => told!("answer {}", "响应 {}", answer_text(record.printer(), answer)),
-                None => told!("give no answer yet", "暂不响应"),
-            });
-        }
-        let has = |it: &Replayed, to: NodeId, kind: &str| it.sent.iter().any(|sent| sent.0 == to && sent.1 == kind);
-        let added = without
-            .sent
-            .iter()
-            .find(|(to, kind, _)| !has(with, *to, kind) && in_run.iter().all(|it| it.to != *to || it.kind != *kind));
-        if let Some((_, kind, _)) = added {
-            let receivers: Vec<_> =
-                without.sent.iter().filter(|it| it.1 == *kind).map(|it| same(record.name(it.0))).collect();
-            let to = listed(&at_most(receivers, MOST_RECEIVERS, NODES));
-            return Some(told!([to], "send {kind} to {to}", "发送 {kind} 给 {to}"));
-        }
-        if let Some(it) =
-            in_run.iter().find(|it| has(with, it.to, &it.kind) && without.sent.iter().all(|sent| sent.1 != it.kind))
-        {
-            return Some(told!("send no {} in this step", "在这一步不发送 {}", it.kind));
-        }
-        for ((_, kind, one), (_, other_kind, other)) in with.sent.iter().zip(&without.sent) {
-            if let Some(values) = in_place_of(outline, changes(&[], one, other), most_values)
-                && kind == other_kind
-                && in_run.iter().any(|it| it.fields() == *one)
-            {
-                return Some(told!([values], "send {kind} with {values}", "发送 {kind}，其中 {values}"));
-            }
-        }
-        let mut differences = with.state.changes(&without.state);
-        differences.retain(|it| record.has_after(self.event, &it.path, &it.old));
-        if let Some(values) = in_place_of(outline, differences, most_values) {
-            return Some(told!([values], "have {values}", "有 {values}"));
-        }
-        if let Some((timer, length)) = without.timers.iter().find(|it| !with.timers.contains(it)) {
-            let length = Span::millis(length.0 / 1_000_000);
-            return Some(told!("start its timer `{timer}` for {length}", "启动 {length} 的定时器 `{timer}`"));
-        }
-        let (timer, _) = with.timers.iter().find(|it| !without.timers.contains(it))?;
-        Some(told!("not start its timer `{timer}`", "不启动定时器 `{timer}`"))
-    }
-
     /// The conditions on the original's changed lines that decide otherwise, with the values that are known.
     pub fn reason(&self, record: &Record) -> Option<Bilingual> {
-        let Culprit::Change { original, changed } = &self.culprit else { return None };
-        let without = self.without.as_ref()?;
+        let Culprit::Change { original, changed, .. } = &self.culprit else { return None };
+        let without = self.without.as_ref().filter(|_| self.is_played)?;
         let lines = |design: &Design, it: &Replayed| Vec::from_iter(it.path.iter().filter_map(|it| design.line(*it)));
         let (own, path) = (lines(changed, &self.with), lines(original, without));
         let received = record.received(self.event).map(|message| message.fields()).unwrap_or_default();
+        let block = |row: u32| original.lines.iter().rfind(|it| it.row < row).map(|it| &it.block);
         let (mut outcomes, mut values) = (Vec::new(), Vec::new());
         for condition in &path {
             let Some(text) = outcome(&path, condition) else { continue };
@@ -125,11 +232,14 @@ impl Divergence {
                 continue;
             }
             outcomes.push(text);
-            for name in names(&condition.text) {
+            // In a function, the name of a message's field may mean something else.
+            let is_in_handler = path.first().is_some_and(|first| block(first.row) == block(condition.row));
+            for name in names(&condition.text).filter(|name| !condition.text.contains(&format!(".{name}"))) {
                 // A variable that the event changes may have had either value.
                 let unchanged = record.value(self.event, name).filter(|it| *it == without.state.get(name));
-                let value = received.get(name).or(unchanged).filter(|it| size(it) <= MOST_PARTS);
-                let text = value.map(|it| same(format!("{name} = {}", record.printer().value(it))));
+                let value =
+                    received.get(name).filter(|_| is_in_handler).or(unchanged).filter(|it| size(it) <= MOST_PARTS);
+                let text = value.and_then(|it| tested_value(condition, name, &record.printer().value(it)));
                 values.extend(text.filter(|it| !values.contains(it)));
             }
         }
@@ -161,22 +271,77 @@ impl Divergence {
     }
 }
 
-/// The smallest differences: `votedFor = none instead of n4`.
-fn in_place_of(outline: &Outline, mut differences: Vec<Change>, most_values: usize) -> Option<Bilingual> {
-    let printer = outline.record.printer();
+fn in_answers(with: &Replayed, without: &Replayed) -> Option<Instead> {
+    if with.answers == without.answers {
+        return None;
+    }
+    let other = without.answers.iter().find(|it| !with.answers.contains(it)).or(without.answers.first());
+    Some(other.cloned().map_or(Instead::NoAnswer, Instead::Answer))
+}
+
+fn in_messages(with: &Replayed, without: &Replayed) -> Option<Instead> {
+    let has = |it: &Replayed, to: NodeId, kind: &str| it.sent.iter().any(|sent| sent.0 == to && sent.1 == kind);
+    // The first type that only `one` sends to somebody, and all who get it only from `one`.
+    let only = |one: &Replayed, other: &Replayed| {
+        let (_, kind, _) = one.sent.iter().find(|(to, kind, _)| !has(other, *to, kind))?;
+        let further = one.sent.iter().filter(|it| it.1 == *kind && !has(other, it.0, kind));
+        Some((*kind, Vec::from_iter(BTreeSet::from_iter(further.map(|it| it.0)))))
+    };
+    if let Some((kind, to)) = only(without, with) {
+        return Some(Instead::Send { kind, to });
+    }
+    if let Some((kind, to)) = only(with, without) {
+        let sends_any = without.sent.iter().any(|it| it.1 == kind);
+        return Some(Instead::NotSend { kind, to: if sends_any { to } else { Vec::new() } });
+    }
+    for &(to, kind, _) in &with.sent {
+        let [own, other] =
+            [with, without].map(|it| Vec::from_iter(it.sent.iter().filter(|sent| sent.0 == to && sent.1 == kind)));
+        if own.len() != other.len() {
+            return Some(Instead::SendCount { kind, to, count: other.len(), sent: own.len() });
+        }
+        let Some((own, other)) = own.iter().zip(&other).find(|(own, other)| own != other) else { continue };
+        let fields = smallest(changes(&[], &own.2, &other.2));
+        return Some(if fields.is_empty() {
+            Instead::SendOther { kind, to }
+        } else {
+            Instead::SendWith { kind, fields }
+        });
+    }
+    None
+}
+
+fn in_variables(differences: Vec<Change>) -> Option<Instead> {
+    let variable = differences.first()?.variable().to_owned();
+    let small = smallest(differences);
+    Some(if small.is_empty() { Instead::HaveOther(variable) } else { Instead::Have(small) })
+}
+
+fn in_timers(with: &Replayed, without: &Replayed) -> Option<Instead> {
+    if let Some((timer, length)) = without.timers.iter().find(|it| !with.timers.contains(it)) {
+        return Some(Instead::StartTimer(timer, Span::millis(length.0 / 1_000_000)));
+    }
+    let (timer, _) = with.timers.iter().find(|it| !without.timers.contains(it))?;
+    Some(Instead::NotStartTimer(timer))
+}
+
+/// The differences that a few words can tell, the smallest first.
+fn smallest(mut differences: Vec<Change>) -> Vec<Change> {
     differences.retain(|it| {
-        !it.is_items && !it.path.is_empty() && it.has_plain_path() && size(&it.old) + size(&it.new) <= MOST_PARTS
+        let is_small = size(&it.old) + size(&it.new) <= MOST_PARTS;
+        is_small && it.old != it.new && !it.is_items && !it.path.is_empty() && it.has_plain_path()
     });
     differences.shared_sort_by_key(|it| size(&it.old) + size(&it.new) + it.path.len());
-    let mut told = Vec::new();
+    differences
+}
+
+/// `votedFor = none instead of n4`.
+fn in_place_of(record: &Record, differences: &[Change], most_values: usize) -> Bilingual {
+    let printer = record.printer();
+    let mut all = Vec::new();
     for it in differences.iter().take(most_values) {
-        told.push(told!(
-            "{} = {} instead of {}",
-            "{} = {} 而不是 {}",
-            it.place(),
-            printer.value(&it.new),
-            printer.value(&it.old)
-        ));
+        let (place, new, old) = (it.place(), printer.value(&it.new), printer.value(&it.old));
+        all.push(told!("{place} = {new} instead of {old}", "{place} = {new} 而不是 {old}"));
     }
-    (!told.is_empty()).then(|| listed(&told))
+    listed(&all)
 }

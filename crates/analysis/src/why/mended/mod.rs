@@ -2,15 +2,18 @@
 //! twice: as they are, and with the right rule in place. `replay.rs` compares the two, and `instead.rs` tells the result.
 //!
 //! The step counts only if the failure disappears, so a harmless effect is not blamed. A change counts only if the whole run holds
-//! without it (`original.rs`).
+//! without it (`original.rs`), and of several edits only those that the failure needs (`edits.rs`). What the right rule would do
+//! is said only after a replay of all earlier events.
 
-mod instead;
+mod edits;
+pub(super) mod instead;
 pub(crate) mod original;
 mod replay;
 
 use super::failure::Failure;
 use super::outline::Outline;
 use super::record::Record;
+use edits::needed_edits;
 use netsplit_protocols::Bug;
 use netsplit_protocols::any::{AnyExcerpts, AnyWorld};
 use netsplit_run::script::{self, Design};
@@ -24,14 +27,16 @@ use std::sync::Arc;
 
 /// The rule is put back at so many nodes, one by one.
 const MOST_NODES: usize = 12;
+/// A change is undone node by node only in a run of at most so many events, because each try replays them all.
+const MOST_EVENTS_FOR_NODES: u32 = 1_000;
 
 /// What may have caused a failure.
 #[derive(Clone)]
 pub(super) enum Culprit {
     /// It is switched on.
     Bug(&'static Bug),
-    /// Somebody has edited the script.
-    Change { original: Arc<Design>, changed: Arc<Design> },
+    /// Somebody has edited the script. With a `line`, only the edit there is meant, and `original` has the other edits.
+    Change { original: Arc<Design>, changed: Arc<Design>, line: Option<u32> },
 }
 
 /// A culprit, and the run's scenario without it.
@@ -44,9 +49,15 @@ pub(super) struct Suspect {
 pub(super) struct Divergence {
     pub culprit: Culprit,
     pub event: EventId,
-    /// What it does in an excerpt with the culprit, and with the rule; nothing if it does not happen then.
+    /// Whether the same culprit has an earlier divergence.
+    pub is_again: bool,
+    /// What it does with the culprit, and with the rule; nothing if it does not happen then.
     with: Replayed,
     without: Option<Replayed>,
+    /// Whether those two are known after all earlier events, and not only in an excerpt.
+    is_played: bool,
+    /// The variables that it changes in either case, if it is played.
+    written: BTreeSet<String>,
 }
 
 /// Why no step is blamed.
@@ -85,54 +96,44 @@ fn change(scenario: &Scenario, original: &Scenario) -> Option<Suspect> {
     if scenario.script()? == text {
         return None;
     }
-    let mended = script::with_other_script(scenario, text).ok()?;
-    let culprit = Culprit::Change { original: script::design(&mended)?, changed: script::design(scenario)? };
-    Some(Suspect { culprit, mended })
+    Suspect::of_change(scenario, text, None)
 }
 
-/// The step at which one of the suspects causes the failure.
+impl Suspect {
+    /// The change from an `original` script to that of a scenario. Nothing if the original does not fit the scenario.
+    fn of_change(scenario: &Scenario, original: &str, line: Option<u32>) -> Option<Suspect> {
+        let mended = script::with_other_script(scenario, original).ok()?;
+        let culprit = Culprit::Change { original: script::design(&mended)?, changed: script::design(scenario)?, line };
+        Some(Suspect { culprit, mended })
+    }
+}
+
+/// The steps at which one of the suspects causes the failure, in order. There is at least one.
 pub(super) fn blame(
     session: &dyn Session,
     failure: &Failure,
     outline: &Outline,
     suspects: &[Suspect],
-) -> Result<Divergence, NoStep> {
+) -> Result<Vec<Divergence>, NoStep> {
     let Recorded::Run(recording) = session.recorded() else { return Err(NoStep::NotFound) };
-    if suspects.is_empty() {
-        return Err(NoStep::NotFound);
-    }
+    let Some(first) = suspects.first() else { return Err(NoStep::NotFound) };
     let record = outline.record;
     let excerpts = recording.excerpts(record.events.len() as u32);
     let mut comparison = Comparison { session, failure, outline, excerpts, is_too_long: false };
-    let is_alike = |event: &EventId, found: &Divergence| {
-        record[*event].node == record[found.event].node
-            && session.trace().path_of(*event).eq(found.with.path.iter().copied())
+    let mut all = match first.culprit {
+        Culprit::Bug(_) => Vec::from_iter(comparison.step_of_bug(suspects)),
+        Culprit::Change { .. } => comparison.steps_of_edits(first),
     };
-    if let Some((goal, events)) = failure.goal().zip(outline.needed) {
-        let fails = |excerpts: &dyn AnyExcerpts| goal.replay(excerpts, events, session.names(), &mut 0).is_some();
-        for suspect in suspects {
-            let Some(found) = comparison.divergence(suspect, events, &fails) else { continue };
-            // The run has more events than the excerpt, so a quorum may be complete sooner.
-            let mut earlier = outline.steps.range(..=found.event).map(|(event, _)| *event).chain([found.event]);
-            let event = earlier.rfind(|event| is_alike(event, &found)).unwrap_or(found.event);
-            let found = comparison.in_whole_run(suspect, event).unwrap_or(found);
-            return Ok(Divergence { event: record.handler(event), ..found });
-        }
+    for found in &mut all {
+        found.event = record.handler(found.event);
     }
-    // No excerpt shows a failure that is about time. Then the culprit counts if the run is well without it.
-    let all: Vec<EventId> = (0..=outline.end.0).map(EventId).collect();
-    for suspect in suspects {
-        if let Some(found) = comparison.divergence(suspect, &all, &|_| false)
-            && is_cured(session, failure, suspect)
-        {
-            // A step of the contradiction that runs the same lines shows a bug better. The note on a change needs the values.
-            let mut later = outline.steps.range(found.event..).filter(|(_, step)| step.is_conflict).map(|it| *it.0);
-            let alike = later.rfind(|it| record[*it].node == record[found.event].node && found.is_like(session, *it));
-            let event = if found.culprit.bug().is_some() { alike.unwrap_or(found.event) } else { found.event };
-            return Ok(Divergence { event: record.handler(event), ..found });
-        }
+    all.shared_sort_by_key(|found| found.event);
+    all.dedup_by_key(|found| found.event);
+    match (all.is_empty(), comparison.is_too_long) {
+        (false, _) => Ok(all),
+        (true, true) => Err(NoStep::TooLong),
+        (true, false) => Err(NoStep::NotFound),
     }
-    Err(if comparison.is_too_long { NoStep::TooLong } else { NoStep::NotFound })
 }
 
 /// The only suspect, if it causes a failure but acts in no step, as a bug in how long a timer runs.
@@ -146,10 +147,14 @@ fn is_cured(session: &dyn Session, failure: &Failure, suspect: &Suspect) -> bool
     if suspect.culprit.bug().is_none() {
         return true;
     }
-    let scenario = Scenario { bugs: Vec::new(), ..suspect.mended.clone() };
-    let Ok(mut mended) = open_to_judge(scenario) else { return false };
-    mended.plan(session.interventions()).is_ok()
-        && failure.recurs(&mut *mended, failure.horizon(session, false)) == Some(false)
+    recurs(session, failure, Scenario { bugs: Vec::new(), ..suspect.mended.clone() }) == Some(false)
+}
+
+/// Whether another scenario has the same failure, with the run's interventions. Nothing if nobody knows.
+fn recurs(session: &dyn Session, failure: &Failure, other: Scenario) -> Option<bool> {
+    let mut run = open_to_judge(other).ok()?;
+    run.plan(session.interventions()).ok()?;
+    failure.recurs(&mut *run, failure.horizon(session, false))
 }
 
 /// Replays a failure's events with other processes at some nodes.
@@ -163,33 +168,155 @@ struct Comparison<'a> {
 }
 
 impl Comparison<'_> {
-    /// What an event does with and without a change, after all earlier events. An excerpt lacks some of them, and there the original
-    /// may do what it would not do in this run.
-    fn in_whole_run(&mut self, suspect: &Suspect, event: EventId) -> Option<Divergence> {
-        let Suspect { culprit: culprit @ Culprit::Change { .. }, mended } = suspect else { return None };
-        let session = self.session;
-        let (own, mended) = (start(session)?, start(&*open_to_judge(mended.clone()).ok()?)?);
-        let events = Vec::from_iter((0..=event.0).map(EventId));
-        let mut replay_in = |world: &dyn AnyWorld| {
-            (0..session.names().len() as u16).for_each(|node| self.excerpts.seat(NodeId(node), world));
-            replay::replay(session, &*self.excerpts, &events, culprit)
+    fn step_of_bug(&mut self, suspects: &[Suspect]) -> Option<Divergence> {
+        let Comparison { session, failure, outline, .. } = *self;
+        for suspect in suspects {
+            if let Some(found) = self.among_needed_events(suspect) {
+                return Some(found);
+            }
+        }
+        // No excerpt shows a failure that is about time. Then the bug counts if the run is well without it.
+        for suspect in suspects {
+            let Some(mut found) = self.among_all_events(suspect) else { continue };
+            if !is_cured(session, failure, suspect) {
+                continue;
+            }
+            // A step of the contradiction that runs the same lines shows a bug better.
+            let node = outline.record[found.event].node;
+            let mut later = outline.steps.range(found.event..).filter(|(_, step)| step.is_conflict).map(|it| *it.0);
+            if let Some(alike) = later.rfind(|it| outline.record[*it].node == node && found.is_like(session, *it)) {
+                found = self.in_whole_run(suspect, Divergence { event: alike, is_played: false, ..found });
+            }
+            return Some(found);
+        }
+        None
+    }
+
+    /// The first step of each edit that the failure needs, or else the steps of the whole change.
+    fn steps_of_edits(&mut self, change: &Suspect) -> Vec<Divergence> {
+        let mut all = Vec::new();
+        for edit in needed_edits(self.session, self.failure, change) {
+            all.extend(self.steps_of_change(&edit).into_iter().next());
+        }
+        if all.is_empty() { self.steps_of_change(change) } else { all }
+    }
+
+    /// Where the shortest way to the failure needs a change. Before that, the run may need it at another node, too.
+    fn steps_of_change(&mut self, change: &Suspect) -> Vec<Divergence> {
+        let record = self.outline.record;
+        match self.among_needed_events(change) {
+            Some(needed) if needed.difference(record).is_some() => match self.earlier_elsewhere(change, &needed) {
+                Some(first) => vec![first, Divergence { is_again: true, ..needed }],
+                None => vec![needed],
+            },
+            needed => Vec::from_iter(self.among_all_events(change).or(needed)),
+        }
+    }
+
+    /// The first step before a `later` one at which the original prevents the failure if only that step's node runs it.
+    /// The needed events lack such a step if the node might as well never have got what it loses there.
+    fn earlier_elsewhere(&mut self, change: &Suspect, later: &Divergence) -> Option<Divergence> {
+        let Comparison { session, failure, outline, .. } = *self;
+        let record = outline.record;
+        if !change.culprit.can_be_mixed() || outline.end.0 > MOST_EVENTS_FOR_NODES {
+            return None;
+        }
+        let goal = failure.goal()?;
+        let events = Vec::from_iter((0..=outline.end.0).map(EventId));
+        let fails = |excerpts: &dyn AnyExcerpts| goal.replay(excerpts, &events, session.names(), &mut 0).is_some();
+        let mut others = active_nodes(session, &events);
+        others.retain(|node| Some(*node) != record[later.event].node);
+        let found = self.divergence(change, &events, &fails, &others, false)?;
+        let found = self.in_whole_run(change, found);
+        let is_earlier = record.handler(found.event) < record.handler(later.event);
+        (is_earlier && found.difference(record).is_some()).then_some(found)
+    }
+
+    /// Nodes with different scripts may not understand each other, so only a bug is mended at one node alone.
+    fn anywhere(
+        &mut self,
+        suspect: &Suspect,
+        events: &[EventId],
+        fails: &dyn Fn(&dyn AnyExcerpts) -> bool,
+    ) -> Option<Divergence> {
+        let alone = if suspect.culprit.bug().is_some() { active_nodes(self.session, events) } else { Vec::new() };
+        self.divergence(suspect, events, fails, &alone, true)
+    }
+
+    fn among_needed_events(&mut self, suspect: &Suspect) -> Option<Divergence> {
+        let Comparison { session, failure, outline, .. } = *self;
+        let (goal, events) = failure.goal().zip(outline.needed)?;
+        let fails = |excerpts: &dyn AnyExcerpts| goal.replay(excerpts, events, session.names(), &mut 0).is_some();
+        let found = self.anywhere(suspect, events, &fails)?;
+        // The run has more events than the excerpt, so a quorum may be complete sooner.
+        let is_alike = |event: &EventId| {
+            outline.record[*event].node == outline.record[found.event].node
+                && session.trace().path_of(*event).eq(found.with.path.iter().copied())
         };
-        let (without, with) = (replay_in(&*mended), replay_in(&*own));
-        Some(Divergence {
-            culprit: culprit.clone(),
-            event,
-            with: with?.remove(&event)?,
-            without: without?.remove(&event),
-        })
+        let mut earlier = outline.steps.range(..=found.event).map(|(event, _)| *event).chain([found.event]);
+        let event = earlier.rfind(is_alike).unwrap_or(found.event);
+        Some(self.in_whole_run(suspect, Divergence { event, ..found }))
+    }
+
+    fn among_all_events(&mut self, suspect: &Suspect) -> Option<Divergence> {
+        let events = Vec::from_iter((0..=self.outline.end.0).map(EventId));
+        let found = self.anywhere(suspect, &events, &|_| false)?;
+        Some(self.in_whole_run(suspect, found))
+    }
+
+    /// Plays all events up to a divergence, with and without its culprit. An excerpt lacks some of them, and there the original
+    /// may do what it would not do in this run.
+    fn in_whole_run(&mut self, suspect: &Suspect, found: Divergence) -> Divergence {
+        let (session, event) = (self.session, found.event);
+        let Some(row) = session.trace().event(event) else { return found };
+        let mended = open_to_judge(suspect.mended.clone()).ok().and_then(|run| start(&*run));
+        let Some((own, mended)) = start(session).zip(mended) else { return found };
+        let events = Vec::from_iter((0..=event.0).map(EventId));
+        let everyone = Vec::from_iter((0..session.names().len() as u16).map(NodeId));
+        let excerpts = &mut *self.excerpts;
+        let mut play = |mended_nodes: &[NodeId]| {
+            for node in mended_nodes {
+                excerpts.seat(*node, &*mended);
+            }
+            let wanted = |it: EventId| it == event || it == row.before;
+            let replay = replay::replay(session, excerpts, &events, &wanted, &suspect.culprit);
+            for node in mended_nodes {
+                excerpts.seat(*node, &*own);
+            }
+            replay.unwrap_or_default()
+        };
+        let with = play(&[]);
+        let mut without = play(&everyone);
+        let is_bug = suspect.culprit.bug().is_some();
+        if is_bug && !without.contains_key(&event) {
+            // A bug may have acted at other nodes before, so that the right rule would never lead to this event.
+            without = play(&[row.node]);
+            if !without.contains_key(&event) {
+                return found;
+            }
+        }
+        let Some(done) = with.get(&event) else { return found };
+        if is_bug && without.get(&event) == Some(done) {
+            return found;
+        }
+        let mut written = BTreeSet::new();
+        for replay in [&with, &without] {
+            if let Some((before, after)) = replay.get(&row.before).zip(replay.get(&event)) {
+                written.extend(before.state.differing(&after.state).into_iter().map(str::to_owned));
+            }
+        }
+        Divergence { with: done.clone(), without: without.remove(&event), is_played: true, written, ..found }
     }
 
     /// The divergence that matters to the failure. `fails` says whether the events still cause the failure; nothing is found if
-    /// they do so without the suspect.
+    /// they do so without the suspect. The rule is put back at each of some nodes `alone`, and if that shows none, perhaps at all.
     fn divergence(
         &mut self,
         suspect: &Suspect,
         events: &[EventId],
         fails: &dyn Fn(&dyn AnyExcerpts) -> bool,
+        alone: &[NodeId],
+        or_everywhere: bool,
     ) -> Option<Divergence> {
         let Comparison { session, failure, outline, .. } = *self;
         let (excerpts, culprit) = (&mut *self.excerpts, &suspect.culprit);
@@ -203,7 +330,7 @@ impl Comparison<'_> {
         }
         let is_too_long = &mut self.is_too_long;
         let mut replay = |excerpts: &dyn AnyExcerpts| -> Option<Replay> {
-            let replay = replay::replay(session, excerpts, events, culprit);
+            let replay = replay::replay(session, excerpts, events, &|_| true, culprit);
             *is_too_long |= replay.is_none();
             replay
         };
@@ -221,25 +348,32 @@ impl Comparison<'_> {
                 .keys()
                 .next_back()
                 .filter(|last| holds_unaltered && is_only_at(session, **last, nodes) && fails(excerpts));
-            let event =
-                origin(outline, culprit, [(session, &with), (&*other, without.as_ref()?)]).or(checked.copied())?;
+            let replays = [(session, &with), (&*other, without.as_ref()?)];
+            let event = origin(outline, failure, culprit, replays, nodes).or(checked.copied())?;
             Some(Divergence {
                 culprit: culprit.clone(),
                 event,
                 with: with[&event].clone(),
                 without: without?.remove(&event),
+                is_again: false,
+                is_played: false,
+                written: BTreeSet::new(),
             })
         };
-        // Nodes with different scripts may not understand each other, so only a bug is mended at one node alone.
-        let mut active = BTreeSet::new();
-        if let Culprit::Bug(_) = culprit {
-            active.extend(events.iter().filter_map(|event| session.trace().event(*event)?.somewhere()));
-        }
         // A rule that alters events may avoid the failure only because the later events no longer fit, so it is less sure.
-        let alone = active.iter().take(MOST_NODES).filter_map(|node| mend(&[*node]));
-        let alone = alone.min_by_key(|found| (found.without.as_ref() != Some(&found.with), found.event));
-        alone.or_else(|| mend(&Vec::from_iter((0..session.names().len() as u16).map(NodeId))))
+        let found = alone.iter().filter_map(|node| mend(&[*node]));
+        let found = found.min_by_key(|found| (found.without.as_ref() != Some(&found.with), found.event));
+        if found.is_some() || !or_everywhere {
+            return found;
+        }
+        mend(&Vec::from_iter((0..session.names().len() as u16).map(NodeId)))
     }
+}
+
+/// The first few nodes at which some events happen.
+fn active_nodes(session: &dyn Session, events: &[EventId]) -> Vec<NodeId> {
+    let all = BTreeSet::from_iter(events.iter().filter_map(|event| session.trace().event(*event)?.somewhere()));
+    all.into_iter().take(MOST_NODES).collect()
 }
 
 fn is_violated(excerpts: &dyn AnyExcerpts, events: &[EventId], failure: &Failure) -> bool {
@@ -259,6 +393,17 @@ fn start(session: &dyn Session) -> Option<Box<dyn AnyWorld>> {
 impl Culprit {
     pub fn bug(&self) -> Option<&'static Bug> {
         if let Culprit::Bug(bug) = self { Some(bug) } else { None }
+    }
+
+    /// Whether some nodes can run with it and the others without, because both have the same messages, timers and variables.
+    fn can_be_mixed(&self) -> bool {
+        let Culprit::Change { original, changed, .. } = self else { return true };
+        let [one, other] = [original, changed].map(|design| {
+            let inputs = Vec::from_iter(design.messages.iter().chain(&design.requests).map(|it| (it.name, it.fields)));
+            let timers = Vec::from_iter(design.timers.iter().map(|(name, _)| *name));
+            (inputs, timers, design.disk.names, design.memory.names)
+        });
+        one == other
     }
 }
 

@@ -5,6 +5,7 @@ use crate::displaced::displaced_fault;
 use crate::flaws::{Flaw, flaws, is_stall};
 use crate::steps::{Steps, follow};
 use crate::why::failure::Failure;
+use netsplit_run::puzzle::LONGEST_STALL;
 use netsplit_run::{Progress, Scenario, Session, open_to_judge};
 use netsplit_sim::{Bilingual, InterventionKind, Localise, Time, told};
 
@@ -64,9 +65,15 @@ impl OriginalRun {
             ));
         };
         let failed = session.trace().event(failure.event).map_or(Time::ZERO, |row| row.at);
-        let until = mended.until.max(failed);
+        let mut until = mended.until.max(failed);
         play(&mut *run, until);
-        let conclusion = Conclusion::until(&*run, until);
+        let mut conclusion = Conclusion::until(&*run, until);
+        // A find ends before its deadline if nothing is left to happen in it. The original needs that time to recover.
+        if failure.is_stall() && conclusion.holds().is_none() && conclusion.is_only_open() {
+            until += LONGEST_STALL;
+            play(&mut *run, until);
+            conclusion = Conclusion::until(&*run, until);
+        }
         let spared = match conclusion.holds() {
             Some(true) => OriginalRun::Holds,
             None if !failure.is_stall() && conclusion.is_only_open() => OriginalRun::LeavesProgressOpen,

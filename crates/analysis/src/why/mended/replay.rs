@@ -3,6 +3,7 @@
 use super::Culprit;
 use crate::why::code::State;
 use crate::why::code::script::variables_read;
+use crate::why::failure::Failure;
 use crate::why::outline::Outline;
 use crate::why::record::Input;
 use crate::why::recorder::fields;
@@ -36,19 +37,23 @@ pub(super) struct Replayed {
     pub path: Vec<u16>,
     /// For a change: the timers that it has started, each with its length.
     pub timers: Vec<(&'static str, Span)>,
+    /// For a change: whether it has a write under way, for which its messages and answers wait.
+    pub is_writing: bool,
 }
 
 pub(super) type Replay = BTreeMap<EventId, Replayed>;
 
-/// What some events do when only they happen. Nothing if that is too much to keep.
+/// What the `wanted` ones of some events do when only those events happen. Nothing if that is too much to keep.
 pub(super) fn replay(
     session: &dyn Session,
     excerpts: &dyn AnyExcerpts,
     events: &[EventId],
+    wanted: &dyn Fn(EventId) -> bool,
     culprit: &Culprit,
 ) -> Option<Replay> {
-    let is_long = events.len() > MOST_EVENTS;
-    let mut parts = events.len() * PARTS_OF_EVENT;
+    let count = events.iter().filter(|event| wanted(**event)).count();
+    let is_long = count > MOST_EVENTS;
+    let mut parts = count * PARTS_OF_EVENT;
     if is_long && (culprit.bug().is_some() || parts > MOST_PARTS) {
         return None;
     }
@@ -57,7 +62,7 @@ pub(super) fn replay(
     let mut bodies = BTreeMap::new();
     let mut answers: BTreeMap<EventId, Vec<Value>> = BTreeMap::new();
     let mut see = |event, world: &dyn AnyWorld| {
-        if parts > MOST_PARTS {
+        if parts > MOST_PARTS || !wanted(event) {
             return;
         }
         let mut it = Replayed::default();
@@ -65,6 +70,7 @@ pub(super) fn replay(
             && let Some(node) = row.somewhere()
         {
             it.state = State::of(world, node, names).unwrap_or_default();
+            it.is_writing = culprit.bug().is_none() && world.unsynced(node) > 0;
             for (name, started, due) in world.timers(node) {
                 if started == world.latest(node) && culprit.bug().is_none() {
                     it.timers.push((name, due.since(row.at)));
@@ -74,7 +80,7 @@ pub(super) fn replay(
         if is_long {
             parts += it.state.durable.values().chain(it.state.volatile.values()).map(size).sum::<usize>();
         }
-        seen.push(it);
+        seen.push((EventId(world.events() - 1), it));
         let newest = bodies.keys().next_back().copied();
         world.contents(&|id| Some(id) > newest, &mut |id, content| _ = bodies.insert(id, tree(content.body, names)));
     };
@@ -87,14 +93,14 @@ pub(super) fn replay(
         return None;
     }
     let mut all = Replay::new();
-    for (here, mut it) in (0..).map(EventId).zip(seen) {
+    for (here, mut it) in seen {
         it.path = excerpt.trace.path_of(here).collect();
         for (id, mail) in excerpt.trace.sent_by(here).filter(|(_, mail)| mail.name.copy == 0) {
             it.sent
                 .extend(bodies.get(&id).map(|body| (mail.name.to, mail.tag.name, fields(mail.tag.name, body).clone())));
         }
         it.answers = answers.remove(&here).unwrap_or_default();
-        if let Culprit::Change { original, changed } = culprit {
+        if let Culprit::Change { original, changed, .. } = culprit {
             it.keep_shared(original, changed);
         }
         all.insert(excerpt.came[here.index()], it);
@@ -164,11 +170,17 @@ impl<'a> Twins<'a> {
 }
 
 /// The event at which the differences that reach the contradiction begin. The `replays` come with their runs: first the one
-/// with the culprit.
+/// with the culprit, and then the one in which the `mended_nodes` are without it.
 ///
 /// An event that goes otherwise although it gets and reads the same is an origin. Any other that goes otherwise inherits the
 /// earliest origin of what it gets and reads. So a difference that passes, or that nothing reads, does not count.
-pub(super) fn origin(outline: &Outline, culprit: &Culprit, replays: [(&dyn Session, &Replay); 2]) -> Option<EventId> {
+pub(super) fn origin(
+    outline: &Outline,
+    failure: &Failure,
+    culprit: &Culprit,
+    replays: [(&dyn Session, &Replay); 2],
+    mended_nodes: &[NodeId],
+) -> Option<EventId> {
     let [(session, with), (mended, without)] = replays;
     let record = outline.record;
     let missing = Replayed::default();
@@ -195,11 +207,16 @@ pub(super) fn origin(outline: &Outline, culprit: &Culprit, replays: [(&dyn Sessi
             twins.follow(&own.state, &twin.state, origin);
             continue;
         }
-        let reads = own.reads(session).zip(twin.reads(mended));
+        let reads = own.reads(session).zip(twin.reads(if mended_nodes.contains(&node) { mended } else { session }));
         // A restart reads the disk, and so does the end of a write.
         let reads_all = matches!(record[event].input, Input::Fault(_) | Input::Continues(_));
+        // What is known of a handler's reads leaves out where its messages go.
+        let is_redirected = own.sent.iter().zip(&twin.sent).any(|(own, twin)| own.1 == twin.1 && own.0 != twin.0);
         for (name, earlier) in &twins.origins {
-            if reads_all || reads.as_ref().is_none_or(|(own, twin)| own.contains(*name) || twin.contains(*name)) {
+            if reads_all
+                || is_redirected
+                || reads.as_ref().is_none_or(|(own, twin)| own.contains(*name) || twin.contains(*name))
+            {
                 origin = origin.min(*earlier);
             }
         }
@@ -213,8 +230,16 @@ pub(super) fn origin(outline: &Outline, culprit: &Culprit, replays: [(&dyn Sessi
     }
     let conflicts = outline.steps.iter().filter(|(_, step)| step.is_conflict);
     let of_conflicts = conflicts.filter_map(|(event, _)| origins.get(event)).min();
-    if let Some(origin) = of_conflicts.or(origins.values().next_back()) {
+    if let Some(origin) = of_conflicts {
         return Some(*origin);
+    }
+    if let Some(origin) = origins.values().next_back() {
+        if !failure.is_stall() {
+            return Some(*origin);
+        }
+        // A stall needs the culprit at every attempt. The last one is only the last before the deadline.
+        let is_alike = |event: &EventId| with.get(event).map(|it| &it.path) == with.get(origin).map(|it| &it.path);
+        return origins.values().copied().filter(is_alike).min();
     }
     // Only timers differ. The lines of two scripts cannot be compared.
     let mut events = with.keys().copied();

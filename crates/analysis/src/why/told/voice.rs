@@ -2,11 +2,11 @@
 
 use crate::why::record::Record;
 use netsplit_protocols::script::systems;
-use netsplit_protocols::{About, Line};
-use netsplit_run::{Capabilities, Recorded, Scenario, Session, catalogue, script};
+use netsplit_protocols::{About, Line, Words, words};
+use netsplit_run::{Capabilities, Recorded, Scenario, Session, catalogue};
 use netsplit_script::Moment;
 use netsplit_script::script::{moments, running_design};
-use netsplit_sim::{Bilingual, EventId, told};
+use netsplit_sim::{Bilingual, EventId, NodeId, Span, told};
 use std::ops::Range;
 
 /// Moments are looked for in so many events before the failure.
@@ -59,6 +59,7 @@ fn marked(session: &dyn Session, events: Range<u32>) -> Option<Result<Vec<(Event
     let mut all = Vec::new();
     let mut before: Option<Vec<Moment>> = None;
     let mut warning = None;
+    let crashes = Vec::from_iter(session.trace().faults().iter().filter(|it| it.kind.is_crash()).map(|it| it.event));
     recording.watch(events, &mut |event, world| {
         // An endless loop would use up its steps at every event.
         if warning.is_some() {
@@ -67,7 +68,11 @@ fn marked(session: &dyn Session, events: Range<u32>) -> Option<Result<Vec<(Event
         match moments(recording, world) {
             Ok(now) => {
                 if let Some(before) = &before {
-                    all.extend(news(before, &now).into_iter().map(|moment| (event, moment)));
+                    all.extend(ended(before, &now).into_iter().map(|moment| (event, moment)));
+                    // A node does nothing by crashing, though the loss of its memory may make a state look new.
+                    if !crashes.contains(&event) {
+                        all.extend(now.iter().filter(|it| it.begins_after(before)).map(|it| (event, it.clone())));
+                    }
                 }
                 before = Some(now);
             }
@@ -99,47 +104,90 @@ pub fn moments_of_event(session: &dyn Session, event: EventId) -> Option<Result<
     Some(Ok(told!([done], "{name} {done}", "{name} {done}")))
 }
 
-/// The moments that have ended, in their words for that, and then those that have begun.
-fn news(before: &[Moment], now: &[Moment]) -> Vec<Moment> {
-    let is_same = |one: &Moment, it: &Moment| (one.node, &one.text, &one.detail) == (it.node, &it.text, &it.detail);
-    let is_in = |all: &[Moment], it: &Moment| all.iter().any(|other| is_same(other, it));
+/// The moments that have ended, in their words for that.
+fn ended(before: &[Moment], now: &[Moment]) -> Vec<Moment> {
     let mut all = Vec::new();
-    for moment in before.iter().filter(|it| !is_in(now, it)) {
+    for moment in before.iter().filter(|it| !now.iter().any(|other| other.says_the_same(it))) {
         if let Some(text) = moment.ended.clone() {
-            let mut ended = moment.clone();
-            (ended.text, ended.detail, ended.is_major) = (text, Bilingual::default(), false);
-            all.push(ended);
+            let (node, detail) = (moment.node, Bilingual::default());
+            all.push(Moment { node, text, detail, is_major: false, ended: None, messages: Vec::new() });
         }
     }
-    all.extend(now.iter().filter(|it| !is_in(before, it)).cloned());
     all
 }
 
-/// The weightiest sentence that a protocol has for the lines of an event. A changed script finds its lines by their texts.
-pub(super) fn sentence(
-    about: &About,
-    session: &dyn Session,
-    record: &Record,
-    event: EventId,
-) -> Option<(Bilingual, u8)> {
-    let mut best: Option<&Line> = None;
-    for number in session.trace().lines_of(event).map(usize::from) {
-        let own = session.about().lines.get(number)?;
-        let is_alike = |it: &&Line| it.text.en == own.text.en && it.block.en == own.block.en;
-        if let Some(line) = about.lines.iter().find(is_alike)
-            && !line.say.en.is_empty()
-            && best.is_none_or(|best| line.weight >= best.weight)
-        {
-            best = Some(line);
+/// The sentence that a protocol has for a line, and the values of its placeholders.
+#[derive(Clone, PartialEq)]
+pub(super) struct Rule {
+    template: Words,
+    pub weight: u8,
+    /// Each is there only if the words need it.
+    node: Option<NodeId>,
+    pub from: Option<NodeId>,
+    figure: Option<u64>,
+    waited: Option<Span>,
+}
+
+impl Rule {
+    /// The weightiest one among the lines of an event. A changed script finds its lines by their texts.
+    pub fn of(about: &About, session: &dyn Session, record: &Record, event: EventId) -> Option<Rule> {
+        let mut best: Option<&Line> = None;
+        for number in session.trace().lines_of(event).map(usize::from) {
+            let own = session.about().lines.get(number)?;
+            let is_alike = |it: &&Line| it.text.en == own.text.en && it.block.en == own.block.en;
+            if let Some(line) = about.lines.iter().find(is_alike)
+                && !line.say.en.is_empty()
+                && best.is_none_or(|best| line.weight >= best.weight)
+            {
+                best = Some(line);
+            }
         }
+        let Line { say, weight, .. } = *best?;
+        let template = words(say.en, say.chinese());
+        let mut rule = Rule { template, weight, node: None, from: None, figure: None, waited: None };
+        match (without_subject(template.en), without_subject(template.zh)) {
+            (Some(en), Some(zh)) => rule.template = words(en, zh),
+            _ => rule.node = Some(record[event].node?),
+        }
+        if say.en.contains("{from}") {
+            rule.from = Some(record.received(event)?.from);
+        }
+        if say.en.contains("{waited}") {
+            rule.waited = Some(record[event].at.since(record[record[event].cause?].at));
+        }
+        if say.en.contains("{figure}") {
+            let Recorded::Run(recording) = session.recorded() else { return None };
+            rule.figure = Some(recording.said(event, true).figure?);
+        }
+        Some(rule)
     }
-    let line = best?;
-    if script::design(session.scenario()).is_none() {
-        // Only a replay can fill in the gaps of a protocol in Rust.
-        return Some((crate::narration::narrate(session, event, |span| span.to_string())?.action, line.weight));
+
+    /// Whether its words follow the name of its node.
+    pub fn is_predicate(&self) -> bool {
+        self.node.is_none()
     }
-    let node = record.name(record[event].node?);
-    let from = record.received(event).map_or("", |message| record.name(message.from));
-    let filled = |text: &str| text.replace("{node}", node).replace("{from}", from);
-    Some((Bilingual { en: filled(line.say.en), zh: filled(line.say.zh) }, line.weight))
+
+    pub fn text(&self, record: &Record) -> Bilingual {
+        let values = [
+            ("{node}", self.node.map(|node| record.name(node).to_owned())),
+            ("{from}", self.from.map(|node| record.name(node).to_owned())),
+            ("{figure}", self.figure.map(|figure| figure.to_string())),
+            ("{waited}", self.waited.map(|span| span.to_string())),
+        ];
+        let filled = |template: &str| {
+            let mut text = template.trim_end_matches(['.', '。']).to_owned();
+            for (placeholder, value) in &values {
+                if let Some(value) = value {
+                    text = text.replace(placeholder, value);
+                }
+            }
+            text
+        };
+        Bilingual { en: filled(self.template.en), zh: filled(self.template.zh) }
+    }
+}
+
+/// The rest of a template whose subject is the placeholder of its node, if that stands nowhere else.
+fn without_subject(template: &'static str) -> Option<&'static str> {
+    template.strip_prefix("{node} ").filter(|rest| !rest.contains("{node}"))
 }

@@ -65,7 +65,7 @@ pub(in crate::stored::file) fn notes(
 
 fn search(table: Value<'_, '_>, scenario: &Scenario) -> Read<SearchResult> {
     let mut fields = table.table()?;
-    let acts_at = fields.read("acts-at", |value| value.whole(0..=u32::MAX - 1).map(EventId))?;
+    let acts_at = fields.read("acts-at", events)?.unwrap_or_default();
     let edits = fields.read("edits", |value| value.tables()?.into_iter().map(edit).collect())?.unwrap_or_default();
     let search = SearchResult { edits, acts_at };
     if !search.edits.is_empty() && original_script(&search, scenario).is_none() {
@@ -73,6 +73,12 @@ fn search(table: Value<'_, '_>, scenario: &Scenario) -> Read<SearchResult> {
     }
     fields.done()?;
     Ok(search)
+}
+
+/// The number of an event, or a list of them.
+fn events(value: Value<'_, '_>) -> Read<Vec<EventId>> {
+    let all = value.clone().list().unwrap_or_else(|_| vec![value]);
+    all.into_iter().map(|it| it.whole(0..=u32::MAX - 1).map(EventId)).collect()
 }
 
 fn edit(mut fields: Fields<'_, '_>) -> Read<Edit> {
