@@ -57,12 +57,20 @@ pub(crate) fn switch_rule_off(app: &App) {
     }
 }
 
-/// Searches for a run that the question's change breaks. Whoever asks for that has not solved the puzzle.
+/// Searches for a run that the question's change breaks, although its answer says that there is none.
 pub(crate) fn search(app: &App) {
     let Some(file) = app.state().lesson.as_ref().map(|open| open.file.clone()) else { return };
     let Some(question) = file.question() else { return };
-    progress::show(&file.address);
     told_find::search_change(app, question.original.clone(), question.changed.clone());
+}
+
+/// Tells the solution of a question. Whoever asks for that has not solved the puzzle.
+///
+/// A search would end at any failure, with as few nodes as will do. That is seldom the one that the question asks for.
+pub(crate) fn tell_solution(app: &App) {
+    let Some(file) = app.state().lesson.as_ref().map(|open| open.file.clone()) else { return };
+    progress::show(&file.address);
+    tell_recorded(app);
 }
 
 /// Opens the failing run that a question's file holds, as a told run.

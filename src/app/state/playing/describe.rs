@@ -5,7 +5,7 @@ use crate::locale::{Language, Localise, word};
 use netsplit_analysis::picture;
 use netsplit_analysis::picture::diagram::is_client;
 use netsplit_analysis::why::{deciding_conditions, fault_in_words, moments_of_event};
-use netsplit_analysis::{narrate, variant_name};
+use netsplit_analysis::{missed_message_in_words, narrate, variant_name};
 use netsplit_draw::spacetime::Topic;
 use netsplit_exchange::replay::TICK;
 use netsplit_program::WAKE_TIMER;
@@ -278,7 +278,12 @@ pub(crate) fn event(run: &CurrentRun, id: EventId, language: Language) -> String
             None => String::new(),
         },
         What::Fault(index) => match run.session().trace().faults().get(index as usize) {
-            Some(done) => language.pick(run.direction().renamed(&fault_in_words(run.session(), done), run.session())),
+            Some(done) => {
+                // A find keeps its moves when its script is fixed, and the fixed one may send other messages.
+                let session = run.session();
+                let text = missed_message_in_words(session, done).unwrap_or_else(|| fault_in_words(session, done));
+                language.pick(run.direction().renamed(&text, session))
+            }
             None => String::new(),
         },
     }

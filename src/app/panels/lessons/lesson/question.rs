@@ -19,7 +19,6 @@ use yew::prelude::*;
 const OF_ORIGINAL: Words = words("The figure shows a run without the change.", "图中是没有这个改动的一次运行。");
 const TELL: Words = words("Show the run step by step", "逐步讲解这次运行");
 const FIND: Words = words("Let Netsplit find it", "让 Netsplit 来找");
-const TELL_SOLUTION: Words = words("The search missed it: show the solution", "搜索没有找到：查看解法");
 const SEARCH: Words = words("Let Netsplit try to break it", "让 Netsplit 试着破坏它");
 
 /// The change, and a button for each answer.
@@ -81,13 +80,9 @@ pub(super) fn answered(
     content
 }
 
-/// The way to the failing run for a reader who does not build it. A search can miss that run, but the file holds one.
+/// The way to the failing run for a reader who does not build it.
 pub(super) fn way_to_failure(app: &App, language: Language) -> Html {
-    if app.state().find_search.as_ref().is_some_and(|search| search.covered().is_some()) {
-        side_way(language.of(TELL_SOLUTION), "tell-recorded", act(app, puzzle::tell_recorded))
-    } else {
-        side_way(language.of(FIND), "search-change", act(app, puzzle::search))
-    }
+    side_way(language.of(FIND), "tell-solution", act(app, puzzle::tell_solution))
 }
 
 /// The lines that it changes.
