@@ -71,7 +71,7 @@ The check says of n1: “pays twice”.
   1  n1 gets the request `pay` and sets paid = 1.
 > 2  n1 gets the request `pay`, sets paid = 2 and answers `pay` with ok. \
 The change acts here: the original would answer refused {reason: \"paid\"}, because `paid > 0` is true, with paid = 1. \
-`once` is violated.
+`once` is violated: the check says of n1: “pays twice”.
 
 The change acts in step 2.
 ";
