@@ -163,7 +163,7 @@ test("a changed rule is predicted, and then broken by hand, found by Netsplit, s
 
   await predict("two-of-three-votes", "The change is harmless");
   await becomes(words, /Not this time/);
-  await page.getByRole("button", { name: "Let Netsplit find it" }).click();
+  await page.getByRole("button", { name: "Show the failing run" }).click();
   await becomes(() => page.locator(".guide h2").innerText(), /^Unsafe/);
   await page.goBack();
   await becomes(verdict(page), "Open");

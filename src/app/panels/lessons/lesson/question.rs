@@ -18,7 +18,7 @@ use yew::prelude::*;
 
 const OF_ORIGINAL: Words = words("The figure shows a run without the change.", "图中是没有这个改动的一次运行。");
 const TELL: Words = words("Show the run step by step", "逐步讲解这次运行");
-const FIND: Words = words("Let Netsplit find it", "让 Netsplit 来找");
+const SOLUTION: Words = words("Show the failing run", "查看出错的运行");
 const SEARCH: Words = words("Let Netsplit try to break it", "让 Netsplit 试着破坏它");
 
 /// The change, and a button for each answer.
@@ -82,7 +82,7 @@ pub(super) fn answered(
 
 /// The way to the failing run for a reader who does not build it.
 pub(super) fn way_to_failure(app: &App, language: Language) -> Html {
-    side_way(language.of(FIND), "tell-solution", act(app, puzzle::tell_solution))
+    side_way(language.of(SOLUTION), "tell-solution", act(app, puzzle::tell_solution))
 }
 
 /// The lines that it changes.
