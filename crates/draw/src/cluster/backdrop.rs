@@ -7,6 +7,7 @@ use crate::geometry::{Point, Rect, point};
 use crate::message_label::{self, Wording};
 use crate::message_lane::Lane;
 use crate::phrase::{Phrase, Typesetter};
+use crate::scene::mark_pending;
 use crate::subject::{Backdrop, Way};
 use crate::{Glance, Palette, Surface};
 use netsplit_analysis::picture::log_message;
@@ -62,6 +63,9 @@ impl Backdrop for ClusterView {
         items.insert(0, name);
         Some(Typesetter { names: glance.names(), lang: glance.lang }.phrase(&items, None))
     }
+    fn spared(&self) -> &[Rect] {
+        self.scene.as_ref().map_or(&[], |scene| &scene.spared)
+    }
     fn pending(&self) -> &[Value] {
         self.scene.as_ref().map_or(&[], |scene| &scene.pending)
     }
@@ -96,6 +100,15 @@ impl ClusterView {
         {
             *value = value.clone().neutral();
             glance.now.direction().trim(items);
+            return Some(said);
+        }
+        // In a pipeline, the nodes that a message names can be read at its sender.
+        let names_node = |item: &Item| item.parts().iter().any(|part| matches!(part, Item::Node(_)));
+        if self.kind == PictureKind::Pipeline && !glance.now.direction().shows_figures() && items.iter().any(names_node)
+        {
+            items.retain(|item| !names_node(item));
+            glance.now.direction().trim(items);
+            mark_pending(items, self.pending());
             return Some(said);
         }
         // Where the arrows are about one node, so is a message that has an entry for each.

@@ -54,7 +54,11 @@ impl ClusterView {
                     // Right beside another node, it could be taken for that one's.
                     let others = || self.shown().filter(|it| it != node).filter_map(|it| self.rect(it));
                     let is_apart = |tag: Rect| is_free(tag) && others().all(|it| !it.grown(wrong::APART).overlaps(tag));
-                    wrong::place(rect, word, self.room(), &is_apart)
+                    // Right before a word, it would read as a part of that line.
+                    let wider = |tag: Rect| Rect { size: point(tag.size.x + 2.0 * wrong::APART, tag.size.y), ..tag };
+                    let is_alone = |tag: Rect| is_apart(tag) && !obstacles.iter().any(|it| it.overlaps(wider(tag)));
+                    wrong::place(rect, word, self.room(), &is_alone)
+                        .or_else(|| wrong::place(rect, word, self.room(), &is_apart))
                         .or_else(|| wrong::place(rect, word, self.room(), &is_free))
                 }),
             };

@@ -61,6 +61,8 @@ pub(crate) struct Scene {
     pub has_pills: bool,
     /// Whether pills show only values, and heartbeats have none.
     pub has_short_pills: bool,
+    /// What the arrows and labels of a note keep clear of, if there is room elsewhere.
+    pub spared: Vec<Rect>,
     /// The values that it draws dashed. They are dashed in messages, too.
     pub pending: Vec<Value>,
     /// The bends of the links that follow a drawn curve, by sender and receiver.

@@ -47,6 +47,14 @@ pub(crate) trait Backdrop {
     fn barrier(&self, _lane: Lane) -> Option<f64> {
         None
     }
+    /// What arrows and labels keep clear of, if there is room elsewhere.
+    fn spared(&self) -> &[Rect] {
+        &[]
+    }
+    /// Whether the picture says what a bare number on a message is, such as a timestamp or an amount.
+    fn explains_numbers(&self) -> bool {
+        false
+    }
     /// The values that the picture draws dashed.
     fn pending(&self) -> &[Value] {
         &[]
@@ -113,7 +121,9 @@ impl SubjectLayer {
     pub fn of(backdrop: &dyn Backdrop, glance: &Glance) -> SubjectLayer {
         let Some(subject) = glance.now.subject().filter(|it| !it.is_empty()) else { return SubjectLayer::default() };
         let picture = record(backdrop, glance);
-        let mut placer = Placer::new(picture.size, picture.footprint(), backdrop.nodes());
+        let mut footprint = picture.footprint();
+        footprint.signs.extend(backdrop.spared());
+        let mut placer = Placer::new(picture.size, footprint, backdrop.nodes());
         let mut layer = SubjectLayer { in_front: placer.in_front(), ..SubjectLayer::default() };
         let mut needs_numbers = false;
         for acts in &subject.acts {

@@ -33,6 +33,8 @@ struct Path<'a> {
 /// Call it last: the arrows go behind all other shapes, and their labels where room is left.
 pub(super) fn lay_out(pipeline: &Pipeline, has_queues: bool, setting: &Setting, scene: &mut Scene) {
     let mut paths: Vec<Path> = pipeline.arrows.iter().filter_map(|arrow| Path::of(arrow, setting, scene)).collect();
+    // At a note, a dashed arrow across a break would look like a message that is getting through.
+    paths.retain(|path| setting.subject.is_none() || !path.is_severed);
     if let Some(subject) = setting.subject.filter(|it| !it.acts.is_empty()) {
         paths.retain(|path| path.stays_beside(subject, pipeline, has_queues));
         for path in paths.iter_mut().filter(|path| path.pen == COPIES) {

@@ -48,7 +48,11 @@ impl Layout<'_> {
         let height = height.min(top.size.y * 0.88);
         let mut tracks = Vec::new();
         for (node, row) in rows {
-            self.seat(*node, row.at(0.0, 0.5).plus(point(seat / 2.0, 0.0)), *row);
+            let place = self.seat(*node, row.at(0.0, 0.5).plus(point(seat / 2.0, 0.0)), *row);
+            if self.is_wide {
+                // An arrow that passes close by would seem to begin there.
+                self.scene.spared.push(place.grown(BESIDE));
+            }
             let mut track = Rect { size: point(right - left, height), ..between(*row, left, right) };
             let entries = self.station(*node).and_then(|station| station.entries.as_ref());
             if entries.is_some() && has_headings {
@@ -65,6 +69,10 @@ impl Layout<'_> {
                 None if row.size.y >= HEIGHT => self.heading(*node, track.at(0.0, 0.5), track.size.x),
                 _ => {}
             }
+        }
+        if self.is_wide {
+            // A label between two logs would seem to belong to one of them.
+            self.scene.spared.extend(tracks.iter().copied().reduce(Rect::union).map(|logs| logs.grown(GAP)));
         }
         self.watermark(&columns, &tracks);
     }
