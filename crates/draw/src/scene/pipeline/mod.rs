@@ -81,7 +81,12 @@ pub(super) fn lay_out(pipeline: &Pipeline, room: Rect, setting: &Setting, scene:
     if let Some(label) = common_label {
         // The frames have no room for pills between their nodes.
         layout.scene.has_pills = false;
-        let frames = [layout.first_of_two(room), between(room, last, room.at(1.0, 0.0).x)];
+        // Their inner edges keep off the halos.
+        let (first, halo) = (layout.first_of_two(room), if layout.is_wide { GAP } else { 0.0 });
+        let frames = [
+            between(room, first.corner().x, first.at(1.0, 0.0).x + halo),
+            between(room, last - halo, room.at(1.0, 0.0).x),
+        ];
         arrows::between_frames(frames.map(|it| it.grown(6.0)), setting.lang.either(label), setting, scene);
     } else {
         arrows::lay_out(pipeline, has_queues, setting, scene);

@@ -115,8 +115,13 @@ impl Layout<'_> {
                 && self.setting.is_down(*node)
             {
                 let name = self.setting.name(*node);
-                let text = self.setting.lang.pick(told!("skips {name}", "跳过 {name}"));
-                self.add_remark(&text, curve, Colour::Text);
+                // The sender of a token does not know of the crash, and tries that node first.
+                let text = if self.ring.arcs.iter().any(|arc| matches!(arc.style, ArcStyle::Trail(..))) {
+                    told!("if {name} is silent", "{name} 不响应时")
+                } else {
+                    told!("skips {name}", "跳过 {name}")
+                };
+                self.add_remark(&self.setting.lang.pick(text), curve, Colour::Text);
                 self.taken.extend(curve[0].boxes_along(curve[1], curve[2]).map(|it| it.grown(4.0)));
             }
             return usual;

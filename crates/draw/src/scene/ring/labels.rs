@@ -208,9 +208,9 @@ impl Layout<'_> {
         let size = detail.as_ref().map_or(head, |detail| point(head.x.max(detail.width), 2.0 * HEIGHT + 1.0));
         let angle = self.angle(key.position);
         let steps = (0..=2 * STEPS).map(|nth| f64::from((nth + 1) / 2 * if nth % 2 == 0 { 1 } else { -1 }));
-        let mut places = steps.flat_map(|step| {
-            [13.0, 9.0, self.disc / 2.0 + 4.0, 48.0].map(|gap| (angle + step * STEP / self.radius, gap))
-        });
+        // Beyond a node, it leaves room for a halo if it can.
+        let gaps = [13.0, 9.0, self.disc / 2.0 + 13.0, self.disc / 2.0 + 4.0, 48.0];
+        let mut places = steps.flat_map(|step| gaps.map(|gap| (angle + step * STEP / self.radius, gap)));
         let place = |(angle, gap): (f64, f64)| Self::beyond(self.at(angle, self.radius + gap), angle, size);
         let Some(rect) = places.find_map(|it| Some(place(it)).filter(|rect| self.is_free(*rect))) else { return false };
         self.taken.push(rect.grown(3.0));

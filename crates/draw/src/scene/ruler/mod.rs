@@ -32,6 +32,8 @@ const GAP: f64 = 12.0;
 /// The room for a role below its node, and the least height of a node that gives way to it.
 const ROLE: f64 = 18.0;
 const SMALL_SEAT: f64 = 36.0;
+/// Where there is room, a role stands so much lower, clear of its node's halo.
+const HALO: f64 = 7.0;
 
 pub(super) fn lay_out(ruler: &Ruler, room: Rect, setting: &Setting, scene: &mut Scene) {
     let mut lanes: Vec<&Lane> = ruler.lanes.iter().filter(|lane| setting.shows(lane.node)).collect();
@@ -75,7 +77,8 @@ pub(super) fn lay_out(ruler: &Ruler, room: Rect, setting: &Setting, scene: &mut 
             && track >= size.y + ROLE
             && setting.tag(lane.node).is_none()
         {
-            let below = middle.plus(point(0.0, size.y / 2.0 + ROLE - 7.0));
+            let spare = (track - size.y - ROLE - GAP).clamp(0.0, HALO);
+            let below = middle.plus(point(0.0, size.y / 2.0 + spare + ROLE - 7.0));
             scene.shapes.push(Shape::text(role.to_owned(), below, Align::Middle, Font::Small, Colour::Muted));
         }
         for stamp in stamps.clone().filter(|it| it.node == lane.node) {
