@@ -35,6 +35,7 @@ fn logs_show_their_end_or_the_wrong_index_in_groups_and_without_overlaps() {
         };
         let groups = [0, 1].map(|first| (first..count).step_by(2).map(NodeId).collect()).to_vec();
         let partition = Partition { groups, cuts: Vec::new() };
+        let direction = &Direction::default();
         let setting = Setting {
             names: &names,
             hidden: Vec::new(),
@@ -47,14 +48,15 @@ fn logs_show_their_end_or_the_wrong_index_in_groups_and_without_overlaps() {
             selected: None,
             picked: &[],
             subject: None,
+            direction,
             symbols: &[],
             lang,
             past: Past::default(),
             caption: None,
             has_inboxes: false,
             is_of_problem: false,
+            is_of_lesson: false,
         };
-        let direction = &Direction::default();
         let view = LogsView { logs: &logs, direction };
         for size in sizes {
             let scene = Scene::of_logs(&view, size, &setting);

@@ -58,6 +58,7 @@ impl ClusterView {
             selected: self.selected,
             picked: &self.picked,
             subject: glance.now.subject(),
+            direction: &self.direction,
             symbols: &self.symbols,
             lang: glance.lang,
             caption: (!self.direction.has_caption()).then_some(if glance.now.is_told {
@@ -68,6 +69,7 @@ impl ClusterView {
             past: Past::default(),
             has_inboxes: self.inboxes.is_some(),
             is_of_problem: self.direction.is_of_problem(),
+            is_of_lesson: self.lesson.is_some(),
         }
     }
 }

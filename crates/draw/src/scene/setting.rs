@@ -9,8 +9,8 @@ use netsplit_analysis::picture::{Partition, Symbol};
 use netsplit_run::NodeNow;
 use netsplit_sim::card::{Item, Quorum, Row};
 use netsplit_sim::{Condition, MsgId, NodeId};
-use netsplit_teaching::lesson::Subject;
 use netsplit_teaching::lesson::subject::Message;
+use netsplit_teaching::lesson::{Direction, Subject};
 
 /// The height of a node with its symbol, and its least width, in pixels.
 pub const SEAT: f64 = 44.0;
@@ -37,6 +37,7 @@ pub(crate) struct Setting<'a> {
     pub picked: &'a [Quorum],
     /// What the note that the run stands at is about. It outranks the saving of room.
     pub subject: Option<&'a Subject>,
+    pub direction: &'a Direction,
     pub symbols: &'a [Symbol],
     pub lang: Language,
     pub past: Past,
@@ -46,6 +47,8 @@ pub(crate) struct Setting<'a> {
     pub has_inboxes: bool,
     /// Whether it is the figure of a problem, which must show all that is given, and no more.
     pub is_of_problem: bool,
+    /// Whether it is a step of a lesson, in which no seat may depend on the moment.
+    pub is_of_lesson: bool,
 }
 
 impl Setting<'_> {

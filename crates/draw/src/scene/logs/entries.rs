@@ -83,11 +83,11 @@ impl Table<'_> {
     }
 
     /// How many of `count` columns go to the ring. In a run that is told, its labelled arrows need the room more than a
-    /// short log does.
+    /// short log does. A lesson lends none, because its seats would move as the log grows.
     fn columns_for_ring(&self, count: u64, last: u64) -> u64 {
         let setting = self.setting;
         let is_told = setting.caption != Some(Font::Caption) && !setting.is_of_problem && !setting.has_inboxes;
-        if !is_told || !self.is_ring || !self.is_wide {
+        if !is_told || setting.is_of_lesson || !self.is_ring || !self.is_wide {
             return 0;
         }
         // What an entry has replaced stands beside it, after a word.
@@ -117,7 +117,9 @@ impl Table<'_> {
 
     /// The heads of the columns.
     pub(super) fn heads(&mut self) {
-        let (lang, logs, y) = (self.setting.lang, self.view.logs, self.body.corner().y - HEAD / 2.0);
+        // The ground of a side begins just above the rows.
+        let raised = if self.is_ring && !self.setting.planned.is_empty() { GAP / 2.0 } else { 0.0 };
+        let (lang, logs, y) = (self.setting.lang, self.view.logs, self.body.corner().y - HEAD / 2.0 - raised);
         if !self.window.is_empty() {
             let word =
                 lang.of(if logs.has_slots { words("slot", "槽位") } else { words("log index", "日志索引") });

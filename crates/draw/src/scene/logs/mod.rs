@@ -17,7 +17,8 @@ use crate::metrics::Font;
 use crate::surface::Align;
 use crate::wrong;
 use netsplit_analysis::picture::{LogRow, Logs};
-use netsplit_sim::{NodeId, Prominence, told};
+use netsplit_sim::card::Value;
+use netsplit_sim::{Bilingual, NodeId, Prominence, told};
 use netsplit_teaching::lesson::Direction;
 use std::ops::Range;
 
@@ -39,11 +40,21 @@ pub(crate) struct LogsView<'a> {
     pub direction: &'a Direction,
 }
 
+/// The commands that no log has committed. Only a built-in protocol's messages say that themselves.
+fn uncommitted(logs: &Logs) -> Vec<Value> {
+    let cells = || logs.rows.iter().flat_map(|row| &row.entries);
+    let is_committed = |command: &Bilingual| cells().any(|it| it.is_committed && it.command == *command);
+    cells().filter(|it| !it.is_committed && !is_committed(&it.command)).map(|it| Value::new(&it.command.en)).collect()
+}
+
 impl Scene {
     /// Lays out logs in a picture of this size.
     pub fn of_logs(view: &LogsView, size: Point, setting: &Setting) -> Scene {
         let mut scene = Scene { seats: vec![None; setting.names.len()], ..Scene::default() };
         let (logs, is_built_in) = (view.logs, view.logs.caption.is_some());
+        if !is_built_in {
+            scene.pending = uncommitted(logs);
+        }
         let mut room = Rect::from_corner(Point::default(), size).grown(if is_built_in { -8.0 } else { -3.0 });
         if let (Some(caption), Some(font)) = (&logs.caption, setting.caption)
             && size.y >= 280.0
@@ -143,9 +154,11 @@ impl<'a> Table<'a> {
             true => 0.0,
             false => either(56.0, 17.0),
         };
+        // A lesson cannot borrow empty columns for its labelled arrows, so its ring is wider throughout.
+        let share = if setting.is_of_lesson && is_wide { 0.43 } else { 0.32 };
         let seats = match is_ring {
             true if setting.has_inboxes => GUTTER + SEAT + 3.0 * GAP,
-            true if has_entries => ((room.size.x - clients - 140.0) * 0.32).clamp(78.0, 300.0),
+            true if has_entries => ((room.size.x - clients - 140.0) * share).clamp(78.0, 300.0),
             true => (room.size.x - clients - heading - GAP).min(400.0),
             false => scene.gutter + widest(&|row| Font::Name.width(setting.name(row.node))).min(80.0) + 28.0,
         };
@@ -185,14 +198,22 @@ impl<'a> Table<'a> {
         }
     }
 
+    /// The side whose caption needs room. A lesson keeps that room before and after its partition, so that no seat moves.
+    fn side(&self, row: &LogRow) -> Option<usize> {
+        if self.setting.is_of_lesson && !self.setting.planned.is_empty() {
+            return Some(self.setting.side(row.node));
+        }
+        self.setting.partition.side(row.node)
+    }
+
     /// The middle of a row. The rows of a side move closer together, so that its caption fits above them.
     fn y(&self, nth: usize) -> f64 {
         let even = self.body.corner().y + self.cell.y * (nth as f64 + 0.5);
-        let side = self.setting.partition.side(self.rows[nth].node);
+        let side = self.side(self.rows[nth]);
         if !self.is_ring || self.setting.has_inboxes || side.is_none() {
             return even;
         }
-        let is_on_side = |row: &&&LogRow| self.setting.partition.side(row.node) == side;
+        let is_on_side = |row: &&&LogRow| self.side(row) == side;
         let count = self.rows.iter().filter(is_on_side).count() as f64;
         let below = self.rows[nth + 1..].iter().filter(is_on_side).count() as f64;
         let spare = (self.cell.y - self.band_height() - GAP).max(0.0);
