@@ -121,6 +121,9 @@ impl Backdrop for SpaceTimeView {
         let at = event.and_then(|event| field.place(event)).unwrap_or(now);
         Some(Rect { middle: self.turned(self.within(at)), size: EVENT })
     }
+    fn explains_numbers(&self) -> bool {
+        self.topic.is_some()
+    }
     fn words(&self, message: &Message, glance: &Glance) -> Option<Phrase> {
         if self.topic.is_some() {
             let flight = self.whole_flight(message, glance).filter(|it| it.end != End::Cross)?;

@@ -48,7 +48,9 @@ impl SpaceTimeView {
             return Some(Thing::Handle(node));
         }
         let moment = (pointer.x <= self.size.x).then(|| Thing::Moment(self.moment_at(pointer)));
-        self.event_at(pointer).or_else(|| self.message_at(pointer)).or(moment)
+        // The subject is laid out on the screen, so its pointer is not turned.
+        let told = || self.subject.hit(point(x, y), NEAR);
+        self.event_at(pointer).or_else(told).or_else(|| self.message_at(pointer)).or(moment)
     }
     fn event_at(&self, pointer: Point) -> Option<Thing> {
         if pointer.y < self.lanes.top {
@@ -67,7 +69,7 @@ impl SpaceTimeView {
         stamped.or_else(|| nearest(near)).map(Thing::Event)
     }
     fn message_at(&self, pointer: Point) -> Option<Thing> {
-        let near = self.rows.flights.iter().map(|flight| {
+        let near = self.arrows().map(|flight| {
             let middle = self.arrow_point(flight, 0.5);
             let distance =
                 pointer.distance_to_stretch(flight.from, middle).min(pointer.distance_to_stretch(middle, flight.to));

@@ -3,10 +3,11 @@
 use super::bridges::Bridges;
 use super::flight::End;
 use super::*;
-use crate::Standing;
 use crate::fixture::{glance, look, runs};
+use crate::{Language, LessonStep, Now, Standing};
 use netsplit_sim::trace::{Fate, MessageRow, What};
 use netsplit_sim::{Condition, Intervention, MsgId, Target};
+use netsplit_teaching::lesson::notes;
 
 fn view(session: &dyn Session) -> SpaceTimeView {
     let mut view = SpaceTimeView::new();
@@ -432,4 +433,45 @@ fn labels_cover_no_other_label_and_no_event_and_are_read_once() {
         labels += view.labels.len();
     }
     assert!(labels > 50, "{labels}");
+}
+
+#[test]
+fn the_messages_of_a_subject_are_found_on_their_arrows() {
+    let text = r#"
+        [scenario]
+        protocol = "reliable-link"
+        until = "1s"
+        config = { retry = "120ms" }
+        network = { latency = "30ms" }
+        timeline = [
+            { at = "20ms", invoke = "s1", op = { send = { text = "A" } } },
+            { at = "65ms", drop = { from = "r1", to = "s1", nth = 0 } },
+        ]
+
+        [[note]]
+        when = "event timer"
+        after = "10ms"
+        text = "One message has arrived, one is lost, and one is in flight."
+        show = { picture = "diagram" }
+        subject.acts = ["event send"]
+    "#;
+    let file = notes::read(text, None).unwrap();
+    let mut session = notes::begin(&file.notes, &file.scenario, &[]).unwrap();
+    let note = notes::place(&file.notes, &mut *session).remove(0).unwrap();
+    let mut now = Now::default();
+    now.direct(&note.direction, &*session, Language::En);
+    now.step = Some(LessonStep::of_note(0, &note));
+    now.look(&*session);
+    for vertical in [false, true] {
+        let mut view = SpaceTimeView::new();
+        view.set_large(true, &*session);
+        view.show(&Showing { vertical, ..Showing::default() }, &*session);
+        view.layout(840.0, 600.0, &*session);
+        view.frame(&Glance { calm: true, ..glance(&*session, &now, 0.0) });
+        assert_eq!(view.told_flights.len(), 3);
+        for flight in &view.told_flights {
+            let at = view.turned(flight.from.toward(flight.to, 0.5));
+            assert_eq!(view.hit(at.x, at.y), Some(Thing::Message(flight.id, flight.name)));
+        }
+    }
 }
