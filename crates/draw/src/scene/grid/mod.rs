@@ -48,7 +48,7 @@ pub(super) fn lay_out(grid: &Grid, room: Rect, setting: &Setting, scene: &mut Sc
         let room = scene.seat_below_columns(&clients, (&servers, ranges::width(room)), room, setting);
         return ranges::lay_out(&ranges, &rows, room, setting, scene);
     }
-    if let Some(sets) = sets::of(grid, setting.picked).filter(|_| !rows.is_empty()) {
+    if let Some(sets) = sets::of(grid, setting).filter(|_| !rows.is_empty()) {
         if setting.has_inboxes {
             let room = scene.seat_around(&clients, &servers, room, setting);
             return sets::lay_out_in_rows(&sets, &rows, room, setting, scene);
@@ -90,7 +90,12 @@ pub(super) fn lay_out(grid: &Grid, room: Rect, setting: &Setting, scene: &mut Sc
     for (nth, ((node, cells), strip)) in rows.iter().copied().zip(strips(body, rows.len())).enumerate() {
         let size = setting.seat_size(*node).min(point(ring, if is_low { band } else { 0.9 * band }));
         let outer = (size.x + band - size.y).min(ring);
-        let indent = if setting.has_inboxes { 1.0 } else { indent(nth, rows.len()) };
+        let indent = match rows.len() {
+            _ if setting.has_inboxes => 1.0,
+            // No node stands in the way of a message, so the rows can line up.
+            ..=2 => 0.5,
+            count => indent(nth, count),
+        };
         let halo = if setting.has_inboxes { 0.0 } else { HALO.min((ring - outer) / 8.0) };
         let left = strip.at(0.0, 0.5).plus(point(beside + halo + (ring - outer - 2.0 * halo) * indent, 0.0));
         let end = strip.at(1.0, 0.5).plus(point(0.0, band / 2.0));

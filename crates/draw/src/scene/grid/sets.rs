@@ -32,13 +32,20 @@ pub(super) struct Set<'a> {
 }
 
 /// The sets of a grid, if it has two. Those that the reader picks take their place.
-pub(super) fn of<'a>(grid: &'a Grid, picked: &'a [Quorum]) -> Option<[Set<'a>; 2]> {
+pub(super) fn of<'a>(grid: &'a Grid, setting: &Setting<'a>) -> Option<[Set<'a>; 2]> {
     let sets = grid.columns.iter().filter_map(|head| match &head[..] {
         [name @ .., Item::Votes { from, needed }] => Some(Set { name, members: from, needed: *needed }),
         _ => None,
     });
-    let own: [Set; 2] = sets.collect::<Vec<_>>().try_into().ok()?;
-    match picked {
+    let mut own: [Set; 2] = sets.collect::<Vec<_>>().try_into().ok()?;
+    // A set that a note leaves out would take the eye from what it tells. The nodes keep their places.
+    for set in &mut own {
+        let quorum = Quorum { label: set.name.to_vec(), members: set.members.to_vec(), needed: set.needed };
+        if setting.subject.is_some() && !setting.direction.shows_quorum(&quorum) {
+            (set.name, set.members) = (&[], &[]);
+        }
+    }
+    match setting.picked {
         [first, second] if !first.members.is_empty() => {
             Some([first, second].map(|it| Set { name: &it.label, members: &it.members, needed: it.needed }))
         }

@@ -128,6 +128,12 @@ impl Painter<'_> {
     /// The line from a dot or an arrow to its label. It ends above the names of a vector's entries.
     fn tie(&self, label: &Label) {
         let (at, anchor) = (label.at, label.anchor);
+        let is_adjacent =
+            (at.x..at.x + label.phrase.width).contains(&anchor.x) && (at.y - anchor.y).abs() < 1.5 * HEIGHT;
+        // A tick in the middle of a bar would read as the instant at which the request took effect.
+        if is_adjacent && matches!(label.subject, Subject::Request(_)) {
+            return;
+        }
         let above = if label.has_names && anchor.y < at.y { HEIGHT / 2.0 + NAMES } else { 0.0 };
         let to = point(anchor.x.clamp(at.x, at.x + label.phrase.width), (at.y - above).max(anchor.y.min(at.y)));
         let apart = if matches!(label.subject, Subject::Message(_)) { 0.0 } else { self.dot_size() + 0.75 };
