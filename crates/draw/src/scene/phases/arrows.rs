@@ -73,10 +73,16 @@ pub(super) fn lay_out(panel: &Panel, boxes: &Boxes, behind_marks: usize, setting
     let mut labelled: Vec<(usize, Placed)> = Vec::new();
     let is_exclusive = subject::is_exclusive(setting);
     let has_labels = !setting.subject.is_some_and(|it| it.is_complete);
+    // A request or a crash must take the eye as much as a message of the subject would.
+    let stands_back = setting.subject.is_some_and(|it| it.is_complete && !it.acts.is_empty());
     // Whether arrows are left out, and whether the rest is more than what one node hears.
     let (mut has_gaps, mut has_others) = (false, false);
     for (nth, column) in columns.iter().enumerate() {
         let is_mesh = is_thinned(column, setting);
+        // Beside the subject, a part of another round's mesh would look like stray arrows. Its marks say enough.
+        if is_mesh && is_exclusive && panel.is_faded {
+            continue;
+        }
         for arrow in column.arrows.iter().step_by(column.arrows.len() / MOST + 1) {
             let told = setting.told(arrow.id);
             if is_mesh && !is_drawn(arrow, column, followed, setting) {
@@ -96,7 +102,7 @@ pub(super) fn lay_out(panel: &Panel, boxes: &Boxes, behind_marks: usize, setting
                 }
                 continue;
             }
-            it.draw(pen(arrow, nth, panel, has_lies, is_exclusive), nth, !has_labels, boxes, &mut shapes);
+            it.draw(pen(arrow, nth, panel, has_lies, stands_back), nth, !has_labels, boxes, &mut shapes);
             let is_in_flight = matches!(arrow.progress, Progress::InFlight(_));
             if is_in_flight {
                 let message = OwnMessage { id: arrow.id, name: arrow.name, start: it.start, tip: it.tip, label: None };

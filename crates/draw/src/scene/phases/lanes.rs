@@ -137,7 +137,7 @@ impl Lanes {
             let beside = |x: f64| [point(x, y - 13.0), point(x, y + 13.0)];
             let missed = columns.iter().filter(|(down, ..)| down.contains(node));
             let places =
-                missed.flat_map(|(_, left, width)| [0.4, 1.0].map(|share| left + share * width)).flat_map(beside);
+                missed.flat_map(|(_, left, width)| [0.3, 1.0].map(|share| left + share * width)).flat_map(beside);
             if !subject::has_fault(*node, false, setting) {
                 write(setting.lang.of(words("down", "已崩溃")), Colour::Danger, places, room, scene);
             }

@@ -31,7 +31,7 @@ pub(super) fn lay_out(
         return 0.0;
     }
     let (left, behind) = (room.corner().x, scene.shapes.len());
-    let (least, padding) = if room.size.x >= WIDE { (COLUMN, GAP) } else { (0.0, GAP * 0.75) };
+    let (least, padding) = if room.size.x >= WIDE { (COLUMN, GAP * 1.5) } else { (0.0, GAP * 0.75) };
     let mut right = left;
     for (nth, row) in first.iter().enumerate() {
         let heading = setting.lang.either(&row.label);
@@ -55,5 +55,5 @@ pub(super) fn lay_out(
     if setting.partition.groups.is_empty() {
         scene.shapes.insert(behind, Shape::filled(table, 6.0, Colour::Well));
     }
-    right - left + padding
+    right - left + padding.min(GAP)
 }
