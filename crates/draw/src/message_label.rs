@@ -81,6 +81,11 @@ pub(crate) fn phrase(said: &Said, tag: Tag, to: NodeId, glance: &Glance, wording
     phrase
 }
 
+/// Whether the long form has room for all of some items.
+pub(crate) fn fits(items: &[Item], glance: &Glance) -> bool {
+    Typesetter { names: glance.names(), lang: glance.lang }.phrase(items, None).width <= ROOM.0
+}
+
 /// The names of a script's fields stand between their values, and read as words.
 fn space_out(item: &mut Item) {
     match item {

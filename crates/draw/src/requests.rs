@@ -16,13 +16,15 @@ pub fn client_rows(request: Option<&Request>, time: Time, asked: &Asked) -> [Row
         answer.items = vec![Item::group(answer.items.iter().take(1).flat_map(Item::parts).cloned().chain([verdict]))];
     }
     let mut question = request.asked.clone();
-    if request.answer.is_none() {
+    let is_refused =
+        |(items, _): &(Vec<Item>, _)| items.iter().flat_map(Item::parts).any(|it| matches!(it, Item::Refusal(_)));
+    if request.answer.as_ref().is_none_or(is_refused) {
         question.items.iter_mut().for_each(unsettle);
     }
     [question, answer]
 }
 
-/// A write that has no answer yet is dashed, as it is in the logs.
+/// A write that has no answer yet, or was refused, is dashed, as it is in the logs.
 fn unsettle(item: &mut Item) {
     if let Item::Value(value) = item {
         value.settled = false;

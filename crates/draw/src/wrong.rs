@@ -55,7 +55,13 @@ fn offsets(node: Rect, size: Point) -> Vec<(f64, f64)> {
 
 /// Strokes the current path, which is the outline in the box `node`, in red, and paints a tag with a word.
 /// Its sign is that of [`Look::No`](super::phrase::Look::No).
-pub(super) fn paint(surface: &Surface, palette: &Palette, (id, word): &(NodeId, String), node: Rect, tag: Option<Rect>) {
+pub(super) fn paint(
+    surface: &Surface,
+    palette: &Palette,
+    (id, word): &(NodeId, String),
+    node: Rect,
+    tag: Option<Rect>,
+) {
     surface.stroke(&palette.danger, 2.5);
     let Some(tag) = tag else { return };
     // A stem joins it to the outline, which is a circle if the node is as wide as high.

@@ -53,7 +53,10 @@ fn acts(notes: &[&str]) -> Vec<String> {
 fn by_default_the_acts_follow_from_the_condition() {
     assert_eq!(acts(&["when = 'event send RequestVote from n2'"]), ["RequestVote n2…n1 n2…n3"]);
     assert_eq!(acts(&["when = 'n3.votedFor == n1'"]), ["1 RequestVote n1→n3", "2 RequestVoteReply n3…n1"]);
-    assert_eq!(acts(&["when = 'n3.votedFor == n1'\nafter = '6ms'"]), ["1 RequestVote n1→n3", "2 RequestVoteReply n3→n1"]);
+    assert_eq!(
+        acts(&["when = 'n3.votedFor == n1'\nafter = '6ms'"]),
+        ["1 RequestVote n1→n3", "2 RequestVoteReply n3→n1"]
+    );
     assert_eq!(acts(&["event = 5"]), ["1 n1 election", "2 RequestVote n1…n2 n1…n3"]);
     assert_eq!(acts(&["when = 'time > 52ms'"]), [""; 0]);
     assert_eq!(acts(&["after = '85ms'"]), ["1 n3 crash", "2 n3 restart"]);
@@ -82,7 +85,10 @@ fn every_act_of_a_run_is_named_exactly_by_its_condition() {
         let subject = last(&[&format!("event = {}\nsubject.acts = ['{condition}']", end.0)]).0.unwrap().subject;
         let found = Vec::from_iter(subject.acts.iter().flat_map(Labelled::acts));
         // The scenario's faults that delay a message stand for that message.
-        assert!(found == [act] || matches!((act, &found[..]), (Act::Event(_), [Act::Message(_)])), "{condition}: {found:?}");
+        assert!(
+            found == [act] || matches!((act, &found[..]), (Act::Event(_), [Act::Message(_)])),
+            "{condition}: {found:?}"
+        );
     }
 }
 

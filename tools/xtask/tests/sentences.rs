@@ -11,6 +11,8 @@ const EXCEPTIONS: &[(&str, &str)] = &[
     ("app/panels/shell/palette.rs", "&entry.label"),
     // A template's placeholders.
     ("common/src/narration.rs", "say.en.contains("),
+    ("told/voice.rs", "say.en.contains("),
+    ("told/voice.rs", "without_subject(template.en)"),
     // Looking up a translation.
     ("protocols/src/catalogue.rs", "label.en == en"),
     ("script/src/systems/mod.rs", "label.en == name"),
@@ -21,9 +23,7 @@ const EXCEPTIONS: &[(&str, &str)] = &[
     ("cluster/typeset/mod.rs", "row.label.en == what"),
     ("draw/src/requests.rs", "*note == row.label"),
     ("pipeline/arrows.rs", "it.label == *label"),
-    ("notes/changes.rs", "row.label.en != *name"),
-    ("told/ending.rs", "what.en.starts_with(&it.text.en)"),
-    ("told/facts.rs", "text.en.strip_prefix(&prefix).zip(text.zh.strip_prefix(&prefix))"),
+    ("lesson/rows.rs", "row.label.en != *name"),
     // The same row or bar at another moment, whatever its label says.
     ("picture/diagram.rs", "it.label == row.label"),
     ("picture/crashed.rs", "row.label == *label"),
@@ -32,9 +32,15 @@ const EXCEPTIONS: &[(&str, &str)] = &[
     ("cluster/tally.rs", "it.label != row.label"),
     ("cluster/cards.rs", "shown.row.label == change.row.label"),
     ("notes/changes.rs", "it.label == row.label"),
+    ("paint/cards.rs", "row.label == shown.row.label"),
     // A file of notes names rows by their labels, as a lesson does.
     ("notes/changes.rs", "named.contains(&row.label.en)"),
     ("picture/diagram.rs", "labels.contains(&row.label.en)"),
+    ("lesson/direction.rs", "rows.contains(&row.label.en)"),
+    ("subject/mod.rs", "row.label.en == *label"),
+    ("told/mod.rs", "row.label.en == name"),
+    // The name of a key is data, and no prose.
+    ("ring/labels.rs", "value.key.as_ref() == Some(&key.name.en) || value.text == key.name.en"),
     // A script names a column by its label. The text of a script's line is its code.
     ("script/src/picture/phases.rs", "column.name.en == name"),
     ("told/voice.rs", "it.text.en == own.text.en && it.block.en == own.block.en"),
@@ -45,8 +51,9 @@ const EXCEPTIONS: &[(&str, &str)] = &[
     ("picture/telling.rs", "line.en.split(' ').count()"),
     ("analysis/src/why/failure.rs", "fact.text.chars().count()"),
     ("told/ending.rs", "headline.en.chars().count()"),
-    ("told/mod.rs", "text.en.chars().count()"),
-    ("told/paragraphs.rs", ".en.chars().count() < room"),
+    ("told/mod.rs", ".en.chars().count()"),
+    // A label is shortened for room, whatever it says.
+    ("logs/nodes.rs", "label.en.rsplit_once(' ')"),
     // A card holds a Lamport clock as digits.
     ("analysis/src/picture/mod.rs", "number.en.parse()"),
 ];

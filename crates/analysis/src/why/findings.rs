@@ -1,7 +1,7 @@
 //! Builds the story of a failure from the record of its run.
 //!
 //! `needs.rs` finds the events that the failure needs. Then `outline/` chooses and folds the steps, `mended/` finds
-//! the step at which a bug or a change acts, `neighbour.rs` finds a small change that avoids the failure, `settings.rs` names an
+//! the step at which a bug or a change acts, `neighbour/` finds a small change that avoids the failure, `settings.rs` names an
 //! unusual network, and `telling/` puts it all into words.
 
 use super::code::{Code, Output};

@@ -59,32 +59,7 @@ fn in_every_lesson_a_node_has_one_form_and_one_seat_and_pills_are_in_order() {
 
 #[test]
 fn a_step_shows_what_was_lost_on_the_way_to_it() {
-    let text = r#"
-        title = "T"
-        about = "A"
-        minutes = 1
-        show = { rows = ["unacked", "delivered", "too early"], roles = false }
-        step = [
-            { text = "A leaves.", until = "event deliver Data at r1", for = "15ms" },
-            { text = "B leaves.", until = "event send Data", for = "12ms" },
-            { text = "Drop B.", do = { drop = { from = "s1", to = "r1", nth = 1 } }, until = "event timer at s1", for = "5ms" },
-            { text = "B was lost.", until = "event deliver Data at r1", for = "10ms" },
-            { text = "B has arrived.", until = "event timer at s1", for = "5ms" },
-            { text = "Its Ack was lost.", until = "event deliver Data at r1", for = "15ms" },
-            { text = "B has arrived again." },
-        ]
-
-        [scenario]
-        protocol = "reliable-link"
-        until = "1s"
-        config = { retry = "120ms" }
-        network = { latency = "30ms" }
-        timeline = [
-            { at = "20ms", invoke = "s1", op = { send = { text = "A" } } },
-            { at = "90ms", invoke = "s1", op = { send = { text = "B" } } },
-            { at = "255ms", drop = { from = "r1", to = "s1", nth = 1 } },
-        ]
-    "#;
+    let text = include_str!("lost_messages.toml");
     for size in [CANVASES[0], CANVASES[2]] {
         let mut said = Vec::new();
         take(text, size, |step, view| {

@@ -289,8 +289,8 @@ impl ClusterView {
             mail.spots.retain(|spot| glance.hover == Some(Thing::Message(spot.id, spot.name)));
         }
         if let Some(subject) = glance.now.subject() {
-            // By hand, the next move needs the other messages, so they only fade.
-            let goes = |spot: &Spot| subject.is_complete && (spot.has_arrived || !is_by_hand(glance.session));
+            // Beside inboxes, the next move needs the other messages, so they only fade.
+            let goes = |spot: &Spot| subject.is_complete && (spot.has_arrived || self.inboxes.is_none());
             mail.spots.retain(|spot| !subject.has_message(spot.id) && !goes(spot));
         }
         self.mail = mail;

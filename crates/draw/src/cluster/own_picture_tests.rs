@@ -177,7 +177,10 @@ fn every_own_picture_is_laid_out_without_overlaps_and_keeps_its_kind() {
 
 #[test]
 fn on_a_ruler_no_edge_of_a_bar_cuts_a_label() {
-    let mut session = open_unhashed(gallery::find("lock/intro").unwrap()).unwrap();
+    let intros = gallery::entries().filter(|entry| entry.full_name().ends_with("/intro"));
+    let mut sessions = intros.map(|entry| open_unhashed(entry.scenario().unwrap()).unwrap());
+    let has_leases = |it: &dyn Session| it.about().ops.iter().any(|op| op.name == "try-lock");
+    let mut session = sessions.find(|it| own_kind(&**it) == Some(PictureKind::Ruler) && has_leases(&**it)).unwrap();
     for millis in (40..460).step_by(20) {
         session.advance(Time(millis * 1_000_000), u32::MAX);
         let view = laid_out(&*session, (1068.0, 558.0), Language::En);

@@ -8,7 +8,8 @@ use crate::phrase::{Look, Phrase, Typesetter};
 use crate::wording::Language;
 use netsplit_analysis::picture;
 use netsplit_analysis::picture::diagram::{ChosenRows, ROWS, changes, is_client};
-use netsplit_sim::card::{Content, Item, Row, RowKind};
+use netsplit_protocols::picture::first_value;
+use netsplit_sim::card::{Content, Item, Row, RowKind, Value};
 use netsplit_sim::causality::vector;
 use netsplit_sim::trace::EventRow;
 use netsplit_sim::{EventId, MsgId};
@@ -50,6 +51,7 @@ impl Stamp {
 /// What a message carries.
 pub struct Carried {
     pub phrase: Phrase,
+    pub value: Option<Value>,
     pub agrees: Option<bool>,
     pub is_heartbeat: bool,
 }
@@ -159,7 +161,7 @@ impl Readings {
             glance.now.direction().trim(&mut items);
             let phrase = setter.fitted(&items, 0, false, None, CONTENT);
             let phrase = if phrase.is_cut { Phrase::default() } else { phrase };
-            self.contents.insert(id, Carried { phrase, agrees, is_heartbeat });
+            self.contents.insert(id, Carried { phrase, value: first_value(&items).cloned(), agrees, is_heartbeat });
         });
     }
 

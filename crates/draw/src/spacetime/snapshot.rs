@@ -1,9 +1,7 @@
 //! The latest snapshot that the protocol has begun: the events at which nodes recorded their states make a cut.
 
 use crate::Glance;
-use crate::phrase::Phrase;
 use netsplit_analysis::picture::diagram::{recordings, snapshots};
-use netsplit_analysis::picture::value_text;
 use netsplit_protocols::picture::Snapshot;
 use netsplit_sim::card::{Item, Value};
 use netsplit_sim::trace::{Fate, MessageRow};
@@ -86,10 +84,10 @@ impl Snapshots {
         })
     }
 
-    /// Whether a message has arrived, and the snapshot has none of the values that it `carries`.
-    pub fn has_missed(&self, message: &MessageRow, carries: &Phrase) -> bool {
+    /// Whether a message has arrived, and the snapshot lacks the value that it `carries`.
+    pub fn has_missed(&self, message: &MessageRow, carries: Option<&Value>) -> bool {
         let mut recorded = self.latest.iter().flat_map(|it| &it.summary).flat_map(Item::parts);
-        let is_carried = |value: &Value| carries.pieces.iter().any(|piece| piece.text == value_text(value).en);
+        let is_carried = |value: &Value| carries.is_some_and(|it| it.key == value.key && it.text == value.text);
         matches!(message.fate, Fate::Delivered(event) if event.0 < self.seen.0)
             && !recorded.any(|item| matches!(item, Item::Value(value) if is_carried(value)))
     }

@@ -82,7 +82,7 @@ impl SpaceTimeView {
                 vec![whole, word(row.tag.name, Look::Note)]
             }
             Emphasis::Marker | Emphasis::LaterMarker => vec![word(row.tag.name, Look::Name)],
-            Emphasis::InTransit if self.snapshots.has_missed(row, &carried.phrase) => {
+            Emphasis::InTransit if self.snapshots.has_missed(row, carried.value.as_ref()) => {
                 with(lang.of(words("not recorded", "未被记录")), Look::Warning)
             }
             Emphasis::InTransit => with(lang.of(words("in transit", "在途")), Look::Name),

@@ -10,7 +10,7 @@ use crate::{Glance, wording};
 use netsplit_protocols::label;
 use netsplit_protocols::picture::Progress;
 use netsplit_sim::card::{Item, Quorum, Row, words};
-use netsplit_sim::{InterventionKind, told};
+use netsplit_sim::{InterventionKind, Span, told};
 use netsplit_teaching::lesson::subject::{Acts, Labelled, Mark, Message, Said};
 
 /// The room for the items of a row, and less of it. In pixels.
@@ -24,15 +24,19 @@ pub(super) fn of_acts(
 ) -> (Form, Vec<Phrase>) {
     let (form, mut phrases) = match &acts.what {
         Acts::Messages(messages, said) => of_message(&messages[0], said, backdrop, glance),
-        Acts::Mark(.., mark) => of_mark(mark, glance),
+        Acts::Mark(.., mark) => of_mark(mark, backdrop, glance),
     };
     // After the label's own number, a bare one would read as a part of it.
     let is_bare = |phrase: &Phrase| phrase.pieces[0].text.starts_with(|letter: char| letter.is_ascii_digit());
-    if let Some(message) = acts.messages().first().filter(|_| is_numbered) {
+    let needs_name = is_numbered || !backdrop.explains_numbers();
+    if let Some(message) = acts.messages().first().filter(|_| needs_name) {
+        // Alone, it would read as a step or a version, so it is only for where the name has no room.
+        let last_resort = phrases.last().filter(|it| !is_numbered && is_bare(it)).cloned();
         for phrase in phrases.iter_mut().filter(|it| is_bare(it)) {
             let data = std::mem::replace(phrase, Phrase::of(in_words(message.row.tag.name), Look::Name, false));
             phrase.append(data);
         }
+        phrases.extend(last_resort);
     }
     if acts.times > 1 {
         let times = glance.lang.pick(told!("{} times", "{} 次", acts.times));
@@ -48,17 +52,23 @@ fn of_message(message: &Message, said: &Said, backdrop: &dyn Backdrop, glance: &
     let worded = |(is_long, has_figures)| {
         message_label::phrase(&said, message.row.tag, message.row.name.to, glance, Wording { is_long, has_figures })
     };
-    let usual = [(true, true), (true, false), (false, false)].map(worded);
+    // Some of its figures and a count of the others would say less than none.
+    let has_room_for_figures = said.is_lie || message_label::fits(&said.content.items, glance);
+    let usual = [(true, has_room_for_figures), (true, false), (false, false)].map(worded);
     let mut phrases = whole(backdrop.words(message, glance).into_iter().chain(usual));
     let is_lost = message.progress == Progress::Lost;
     if is_lost {
         let lost = Phrase::of(wording::say(glance.lang, Term::Lost).to_owned(), Look::Warning, false);
-        phrases.iter_mut().for_each(|phrase| phrase.append(lost.clone()));
+        // After the content, the word would seem to be about that.
+        for phrase in &mut phrases {
+            let message = std::mem::replace(phrase, lost.clone());
+            phrase.append(message);
+        }
     }
     (if is_lost || said.is_lie { Form::BadMessage } else { Form::Message }, phrases)
 }
 
-fn of_mark(mark: &Mark, glance: &Glance) -> (Form, Vec<Phrase>) {
+fn of_mark(mark: &Mark, backdrop: &dyn Backdrop, glance: &Glance) -> (Form, Vec<Phrase>) {
     let lang = glance.lang;
     let plain = |text: String| vec![Phrase::of(text, Look::Name, false)];
     match mark {
@@ -68,7 +78,17 @@ fn of_mark(mark: &Mark, glance: &Glance) -> (Form, Vec<Phrase>) {
             (Form::Tag, [plain(whole), plain(lang.of(words("timer fires", "定时器触发")).to_owned())].concat())
         }
         Mark::Request(request) => {
-            (Form::Tag, of_row(&request_row(request, glance.now.cursor().time, glance.asked), glance))
+            // A node that says yes at once has only taken the request in, and a tick would claim more.
+            let is_yes = |items: &[Item]| items.iter().all(|it| matches!(it, Item::Yes(_)));
+            let is_only_taken =
+                request.answer.as_ref().is_some_and(|(items, took)| *took == Span::ZERO && is_yes(items));
+            let mut row = if is_only_taken && !request.asked.items.is_empty() {
+                request.asked.clone()
+            } else {
+                request_row(request, glance.now.cursor().time, glance.asked)
+            };
+            mark_pending(&mut row.items, backdrop.pending());
+            (Form::Tag, of_row(&row, glance))
         }
         Mark::Fault(kind) => {
             let text = match kind {

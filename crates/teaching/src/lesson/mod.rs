@@ -17,6 +17,7 @@ mod own_notes;
 mod picking;
 pub mod puzzle;
 mod rerun;
+mod rows;
 mod shelf;
 pub mod subject;
 mod unseen;

@@ -3,7 +3,7 @@
 
 use super::marks::{Boxes, DOT, phrase};
 use super::mesh::{followed, is_drawn, is_thinned};
-use super::{BAND, PLAIN, Panel, crosses, is_clear, subject, write};
+use super::{BAND, PLAIN, Panel, crosses, is_clear, subject, wording, write};
 use crate::geometry::{Point, Rect, point};
 use crate::message_lane::Lane;
 use crate::metrics::Font;
@@ -95,7 +95,7 @@ pub(super) fn lay_out(panel: &Panel, boxes: &Boxes, behind_marks: usize, setting
             if let Some(told) = told {
                 let end = if told.progress == Progress::Lost { it.cross } else { it.end };
                 scene.ways.push((arrow.id, Lane::straight(it.start, end)));
-                scene.wordings.push((arrow.id, subject::wording(arrow, told, column, &panel.round.title, setting)));
+                scene.wordings.push((arrow.id, wording::of_message(arrow, told, column, &panel.round.title, setting)));
                 shapes.extend(dot(boxes, (arrow.name.from, nth), Colour::Accent));
                 if told.progress == Progress::Arrived {
                     shapes.extend(dot(boxes, (arrow.name.to, nth + 1), Colour::Accent));

@@ -178,7 +178,10 @@ fn forms(mark: &Mark, has_heading: bool, is_told: bool, setting: &Setting) -> Ve
     // Dots say without a word how many have answered, and how many are needed.
     let dots = Phrase::of(String::new(), Look::Dots(count.from.len().min(count.needed), count.needed), false);
     let dots = if count.needed <= MOST_DOTS { dots } else { figure.clone() };
-    let mut counts = vec![vec![figure.clone(), line(&[Item::note(count.what)])]];
+    // What is counted is a plural, which would not go with "needs 1".
+    let is_singular = count.needed == 1 && !count.is_complete();
+    let what = (!is_singular).then(|| line(&[Item::note(count.what)]));
+    let mut counts = vec![Vec::from_iter([figure.clone()].into_iter().chain(what))];
     if is_told && (1..=MOST_NAMES).contains(&count.from.len()) && count.from.len() < count.of {
         let mut from = count.from.clone();
         from.shared_sort();

@@ -2,6 +2,7 @@
 //! because they stay when they have arrived.
 
 mod arrows;
+mod events;
 mod groups;
 mod lanes;
 mod marks;
@@ -10,6 +11,7 @@ mod quorums;
 mod reduction;
 mod states;
 mod subject;
+mod wording;
 
 use super::{Colour, Pen, Scene, Setting, Shape};
 use crate::geometry::{Point, Rect, point};
@@ -117,7 +119,7 @@ pub(super) fn lay_out(phases: &Phases, room: Rect, setting: &Setting, scene: &mu
     }
     let outlines = quorums::lay_out(&panels, &all_boxes, &lanes, room, setting, scene);
     scene.shapes.splice(behind_arrows..behind_arrows, outlines);
-    subject::place_events(&panels, &all_boxes, &lanes, setting, scene);
+    events::lay_out(&panels, &all_boxes, &lanes, setting, scene);
     lanes.name_outages(&panels, room, setting, scene);
 }
 

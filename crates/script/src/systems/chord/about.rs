@@ -19,6 +19,7 @@ pub static SYSTEM: System = System {
         words("joining", "加入中"),
         words("member", "成员"),
         words("lookup", "查找"),
+        words("list", "后继列表"),
         words("id", "位置"),
         words("successors", "后继"),
         words("predecessor", "前驱"),

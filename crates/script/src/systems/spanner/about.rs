@@ -17,6 +17,7 @@ pub static SYSTEM: System = System {
     sentences: super::sentences::SENTENCES,
     labels: &[
         words("shard", "分片"),
+        words("group", "参与的分片"),
         words("client", "客户端"),
         words("free", "空闲"),
         words("locked", "已加锁"),

@@ -1,11 +1,10 @@
 //! Compares the nodes' cards at two notes.
 
 use crate::lesson::marks::Marks;
-use netsplit_analysis::picture;
-use netsplit_protocols::label;
-use netsplit_run::{NodeNow, Session};
-use netsplit_sim::card::{Item, Row, words};
-use netsplit_sim::{Localise, NodeId};
+use crate::lesson::rows::rows_of;
+use netsplit_run::Session;
+use netsplit_sim::NodeId;
+use netsplit_sim::card::{Item, Row};
 
 /// With more nodes than this, the picture has no cards to compare.
 const MOST_NODES: usize = 64;
@@ -64,17 +63,4 @@ impl Cards {
         changes.truncate(MOST_CHANGES);
         changes
     }
-}
-
-/// The rows of a node's card, with its role and its number.
-pub(in crate::lesson) fn rows_of(node: &NodeNow, session: &dyn Session) -> Vec<Row> {
-    let mut rows = picture::card_of(session, node.id).rows;
-    let Some(face) = &node.face else { return rows };
-    if let Some(role) = session.about().roles.iter().find(|role| role.name == face.role) {
-        rows.insert(0, Row::new(words("role", "角色"), [Item::Text(role.word.localise())]));
-    }
-    if let Some((name, number)) = face.headline.filter(|(name, _)| rows.iter().all(|row| row.label.en != *name)) {
-        rows.push(Row::new(label(name).localise(), [Item::number(number)]));
-    }
-    rows
 }

@@ -3,7 +3,6 @@
 mod changes;
 
 pub use changes::RowChange;
-pub(super) use changes::rows_of;
 pub use netsplit_run::notes::{LONGEST_NOTE, LONGEST_TITLE, MOST_NOTES};
 
 use super::direction::Direction;

@@ -9,7 +9,7 @@ mod labels;
 pub use labels::{Acts, Labelled, Mark, Message, Said};
 
 use super::direction::quorum_words;
-use super::notes::rows_of;
+use super::rows::rows_of;
 use super::{Step, nodes};
 use netsplit_analysis::picture::Act;
 use netsplit_run::{Recorded, Session};
@@ -120,10 +120,6 @@ impl Subject {
     /// Whether a message is among them.
     pub fn has_message(&self, id: MsgId) -> bool {
         self.messages().any(|message| message.id == id)
-    }
-    /// Whether it has a node's row with this label.
-    pub fn has_row(&self, node: NodeId, label: &Bilingual) -> bool {
-        self.rows.iter().any(|(owner, row)| *owner == node && row.label == *label)
     }
     /// The nodes that take part in it. Some may come twice.
     pub fn nodes(&self) -> impl Iterator<Item = NodeId> {

@@ -50,7 +50,8 @@ impl Drawn {
                 format!("{} {}", act_in_words(Act::Message(it.id), figure.run), progress.split('(').next().unwrap())
             };
             let marked = picture.marks();
-            let unmarked = marked.iter().filter(|it| recording.texts_of(**it).next().is_none()).map(|it| Undrawn::Missing(*it));
+            let unmarked =
+                marked.iter().filter(|it| recording.texts_of(**it).next().is_none()).map(|it| Undrawn::Missing(*it));
             let lacks = unmarked.chain(undrawn(&subject, &recording)).map(|it| in_words(it, figure.run)).collect();
             Drawn {
                 name: format!("{name} {}", figure.place + 1),
