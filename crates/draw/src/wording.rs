@@ -104,6 +104,18 @@ pub fn say(lang: Language, term: Term) -> &'static str {
     })
 }
 
+/// What a node does in an intervention that stops it, or ends such a stop.
+pub(crate) fn outage(kind: InterventionKind) -> Option<Words> {
+    Some(match kind {
+        InterventionKind::Crash => words("crashes", "崩溃"),
+        InterventionKind::Wipe => words("loses its disk", "丢失磁盘"),
+        InterventionKind::Restart => words("restarts", "重启"),
+        InterventionKind::Pause => words("pauses", "暂停"),
+        InterventionKind::Resume => words("goes on", "继续运行"),
+        _ => return None,
+    })
+}
+
 /// The name of an intervention.
 pub(crate) fn deed(lang: Language, kind: InterventionKind) -> &'static str {
     lang.of(faults::of_kind(kind).name)

@@ -1,11 +1,9 @@
 //! Lessons that keep their word: every step ends, and every question has one right answer.
 
-use netsplit_analysis::picture;
-use netsplit_protocols::picture::Body;
 use netsplit_run::{Progress, Session, Tree};
-use netsplit_sim::card::{self, Value};
+use netsplit_sim::card::Value;
 use netsplit_sim::{Intervention, Link, Manner, NodeId, Ratio, Span, Target, Time};
-use netsplit_teaching::lesson::{self, Attempt, Direction, Lesson, NAMES, Picking, Piece, Step};
+use netsplit_teaching::lesson::{self, Attempt, Lesson, NAMES, Picking, Piece, Step};
 use std::rc::Rc;
 
 /// Nobody waits longer than this for a step to end.

@@ -20,7 +20,7 @@ use netsplit_teaching::lesson::subject::{Acts, Message, Said};
 const MOST_NODES: usize = 200;
 
 impl Backdrop for ClusterView {
-    fn size(&self) -> Point {
+    fn canvas_size(&self) -> Point {
         self.size
     }
     fn paint(&self, surface: &Surface, palette: &Palette, glance: &Glance) {

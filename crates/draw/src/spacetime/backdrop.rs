@@ -94,7 +94,7 @@ impl SpaceTimeView {
 }
 
 impl Backdrop for SpaceTimeView {
-    fn size(&self) -> Point {
+    fn canvas_size(&self) -> Point {
         self.screen
     }
     fn paint(&self, surface: &Surface, palette: &Palette, glance: &Glance) {

@@ -4,9 +4,9 @@
 use super::SpaceTimeView;
 use super::flight::{End, Flight};
 use super::rows::{Dot, Sort};
-use crate::Glance;
 use crate::phrase::{Look, Phrase};
 use crate::scale::span_text;
+use crate::{Glance, wording};
 use netsplit_analysis::picture::Act;
 use netsplit_analysis::picture::diagram::is_client;
 use netsplit_sim::trace::{MessageRow, What};
@@ -24,15 +24,10 @@ const SHORTEST: u64 = 2;
 pub(super) fn fault_word(trace: &Trace, event: EventId) -> Option<Words> {
     let What::Fault(index) = trace.event(event)?.what else { return None };
     Some(match trace.faults().get(index as usize)?.kind {
-        InterventionKind::Wipe => words("loses its disk", "丢失磁盘"),
-        kind if kind.is_crash() => words("crashes", "崩溃"),
-        InterventionKind::Restart => words("restarts", "重启"),
-        InterventionKind::Pause => words("pauses", "暂停"),
-        InterventionKind::Resume => words("goes on", "继续运行"),
         InterventionKind::Partition => words("partition", "分区"),
         InterventionKind::Cut => words("link cut", "链路切断"),
         InterventionKind::Heal | InterventionKind::Mend => words("healed", "恢复"),
-        _ => return None,
+        kind => wording::outage(kind)?,
     })
 }
 

@@ -33,8 +33,8 @@ const HALO: f64 = 6.0;
 
 /// What a picture tells the layer. All places are in the picture's own pixels.
 pub(crate) trait Backdrop {
-    /// Its size.
-    fn size(&self) -> Point;
+    /// The width and height of its canvas, in pixels.
+    fn canvas_size(&self) -> Point;
     /// Paints it without the layer.
     fn paint(&self, surface: &Surface, palette: &Palette, glance: &Glance);
     /// The boxes of its nodes. No arrow crosses one, and no label covers one.
@@ -272,7 +272,7 @@ fn by_moment(acts: &Labelled) -> Vec<Labelled> {
 
 /// The picture as it is without a pointer or a selection, which must not move the labels.
 fn record(backdrop: &dyn Backdrop, glance: &Glance) -> Recording {
-    let surface = Surface::recorder((backdrop.size().x, backdrop.size().y));
+    let surface = Surface::recorder((backdrop.canvas_size().x, backdrop.canvas_size().y));
     surface.begin();
     backdrop.paint(&surface, &Palette::from_tokens(|_| None), &Glance { hover: None, selection: None, ..*glance });
     surface.take_recording()

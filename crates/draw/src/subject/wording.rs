@@ -92,11 +92,7 @@ fn of_mark(mark: &Mark, backdrop: &dyn Backdrop, glance: &Glance) -> (Form, Vec<
         }
         Mark::Fault(kind) => {
             let text = match kind {
-                InterventionKind::Crash => lang.of(words("crashes", "崩溃")),
-                InterventionKind::Wipe => lang.of(words("loses its disk", "丢失磁盘")),
-                InterventionKind::Restart => lang.of(words("restarts", "重启")),
-                InterventionKind::Pause => lang.of(words("pauses", "暂停")),
-                InterventionKind::Resume => lang.of(words("goes on", "继续运行")),
+                _ if let Some(outage) = wording::outage(*kind) => lang.of(outage),
                 InterventionKind::Fire => lang.of(words("timer fires", "定时器触发")),
                 InterventionKind::Clock => lang.of(words("its clock is skewed", "时钟被调偏")),
                 InterventionKind::Disk => lang.of(words("its disk changes speed", "磁盘速度改变")),
