@@ -26,7 +26,7 @@ test("a changed rule of Raft is told as an unsafe run, whose link leads back to 
   await page.locator('[data-note="1"]').waitFor();
   await page.reload();
 
-  await becomes(() => page.locator(".guide h2").innerText(), /^Unsafe: n\d leads term/);
+  await becomes(() => page.locator(".guide h2").innerText(), /^Unsafe: n\d acts as leader in term/);
   await becomes(() => page.locator(".guide-words > .edits :is(del, ins)").allInnerTexts(), ["disk votedFor = none", "memory votedFor = none"]);
   assert.equal(await page.locator(".chip.ok").count(), 0);
   assert.match(await page.locator(".acting-note .guide-text").first().textContent(), /change acts here/);

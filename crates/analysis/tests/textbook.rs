@@ -87,7 +87,7 @@ fn raft_needs_one_vote_in_each_term() {
     let change = [("and free and", "and")];
     assert_eq!(
         broken("raft", &change, &[N1_STANDS, (2, "fire = 'n2'")])[0],
-        "election_safety: n2 leads term 1, which n1 has won too"
+        "election_safety: n2 acts as leader in term 1, as n1 has too"
     );
 }
 
@@ -97,7 +97,7 @@ fn a_raft_server_that_sends_entries_counts_as_a_leader() {
         [("    votes = {me}\n", "    votes = {me}\n    send AppendEntries(currentTerm, 0, 0, [], 0) to peers\n")];
     assert_eq!(
         broken("raft", &change, &[N1_STANDS, (2, "fire = 'n2'")])[0],
-        "election_safety: n2 leads term 1, which n1 has won too"
+        "election_safety: n2 acts as leader in term 1, as n1 has too"
     );
 }
 

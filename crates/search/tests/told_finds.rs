@@ -351,10 +351,16 @@ impl Reader<'_> {
         for value in words_after(clause, "accepts ").into_iter().filter(|value| !value.is_empty()) {
             claims.push(steps.iter().any(|event| self.variables(node, *event)["v_a"] == value));
         }
+        let is_in = |event: EventId, role: &str, term: &str| {
+            self.printed(&self.variables(node, event)["currentTerm"]) == term
+                && has(event, &format!("role = \"{role}\""))
+        };
+        for term in words_after(clause, "wins term ").into_iter().chain(words_after(clause, "is leader in term ")) {
+            claims.push(steps.iter().any(|it| is_in(*it, "leader", term)));
+        }
         for term in words_after(clause, "wins term ") {
-            claims.push(
-                steps.iter().any(|it| has(*it, "role = \"leader\"") && has(*it, &format!("currentTerm = {term}"))),
-            );
+            let mut own = self.session.trace().events_in(0..self.note.event.0).filter(|(_, row)| row.node == node);
+            claims.push(own.any(|(event, _)| is_in(event, "candidate", term)));
         }
         for (words, kind) in [("the votes of ", "Vote"), ("promises from ", "Promise")] {
             for from in after(words).into_iter().flat_map(|list| nodes_in(self.session, list)) {
@@ -363,7 +369,7 @@ impl Reader<'_> {
                 claims.push(from == node || !self.messages(|_, row| is_it(row) && has_arrived(row)).is_empty());
             }
         }
-        if clause.contains("has reached a majority") {
+        if clause.contains(" chosen") && clause.contains("gets ") {
             claims.push(self.events.clone().any(|event| self.has_majority(node, EventId(event))));
         }
         claims.into_iter().all(|it| it)
@@ -573,10 +579,7 @@ fn a_wrong_note_is_noticed() {
     assert_eq!(saying(&format!(": {would}"), ""), [Mistake::Unexplained]);
     assert!(matches!(saying("votes yes", "votes no")[0], Mistake::Untrue(_)));
     assert!(matches!(saying("decides to commit", "crashes")[..], [Mistake::Untrue(_)]));
-    assert!(matches!(
-        saying("decides to commit", "has reached a majority and sets state = 1")[..],
-        [Mistake::Untrue(_)]
-    ));
+    assert!(matches!(saying("decides to commit", "gets A chosen and sets state = 1")[..], [Mistake::Untrue(_)]));
     assert!(matches!(saying("gets the request `begin` and ", "")[..], [Mistake::Subject(_), Mistake::Untold(_)]));
     assert!(matches!(with(&|note| note.acts.clear())[0], Mistake::Subject(_)));
     assert!(matches!(with(&|note| note.event.0 = right.notes[0].event.0)[0], Mistake::Unreadable(_)));

@@ -37,7 +37,7 @@ const EXCEPTIONS: &[(&str, &str)] = &[
     ("notes/changes.rs", "named.contains(&row.label.en)"),
     ("picture/diagram.rs", "labels.contains(&row.label.en)"),
     ("lesson/direction.rs", "rows.contains(&row.label.en)"),
-    ("subject/mod.rs", "row.label.en == *label"),
+    ("lesson/subject/mod.rs", "row.label.en == *label"),
     ("told/mod.rs", "row.label.en == name"),
     // The name of a key is data, and no prose.
     ("ring/labels.rs", "value.key.as_ref() == Some(&key.name.en) || value.text == key.name.en"),

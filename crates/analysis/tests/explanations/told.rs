@@ -100,8 +100,8 @@ fn a_variable_that_moves_to_memory_acts_at_the_restart() {
             "n3 crashes, restarts from its disk and has forgotten votedFor = n1. The change acts here: the original \
              would have votedFor = n1 instead of none.",
             "n2 times out (`election`); n3 sets votedFor = n2.",
-            "n2 wins term 1 (counting the votes of n2 and n3). `election_safety` is violated: n2 leads term 1, which \
-             n1 has won too.",
+            "n2 wins term 1 (counting the votes of n2 and n3). `election_safety` is violated: n2 acts as leader in \
+             term 1, as n1 has too.",
         ]
     );
 }

@@ -14,7 +14,7 @@ fn shown_kind(session: &dyn Session) -> Option<PictureKind> {
     named_kind(session).filter(|it| *it == PictureKind::Phases).or_else(|| own_kind(session))
 }
 
-fn laid_out(session: &dyn Session, (width, height): (f64, f64), lang: Language) -> ClusterView {
+pub(super) fn laid_out(session: &dyn Session, (width, height): (f64, f64), lang: Language) -> ClusterView {
     let (mut view, now) = (ClusterView::new(), look(session));
     view.show(shown_kind(session).unwrap());
     view.layout(width, height, session);
@@ -95,7 +95,7 @@ fn in_a_split_brain_each_client_stands_with_its_leader_and_the_crosses_are_few()
 
 #[test]
 fn both_sides_of_the_logs_have_a_caption_and_the_leaders_follower_is_not_called_cut_off() {
-    let entry = gallery::entries().find(|entry| entry.full_name() == "raft/minority-partition").unwrap();
+    let entry = gallery::entries().find(|entry| entry.full_name().ends_with("/minority-partition")).unwrap();
     let mut session = open_unhashed(entry.scenario().unwrap()).unwrap();
     session.advance(Time(1_030_000_000), u32::MAX);
     for size in [(1068.0, 560.0), (840.0, 560.0), (390.0, 608.0)] {
@@ -116,19 +116,6 @@ fn a_leader_and_the_client_that_is_cut_off_with_it_are_behind_one_break() {
         let view = laid_out(&*session, size, Language::En);
         assert_eq!((view.sides.borders.len(), wrong_sides(&view, &*session)), (1, None), "{size:?}");
     }
-}
-
-#[test]
-fn a_write_is_pending_in_a_pipeline_until_it_is_committed() {
-    let entry = gallery::entries().find(|entry| entry.full_name() == "chain-replication/intro").unwrap();
-    let mut session = open_unhashed(entry.scenario().unwrap()).unwrap();
-    let mut seen: Vec<Option<String>> = Vec::new();
-    while session.step() && session.cursor().time <= session.scenario().until {
-        let scene = laid_out(&*session, (1068.0, 558.0), Language::En).scene.unwrap();
-        seen.push(scene.pending.first().map(ToString::to_string));
-    }
-    seen.dedup();
-    assert_eq!(Vec::from_iter(seen.iter().map(Option::as_deref)), [None, Some("x=1"), None, Some("x=2"), None]);
 }
 
 /// A node is selected where it is drawn.

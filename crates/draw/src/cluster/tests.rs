@@ -1,9 +1,10 @@
 //! Tests of the cluster view's layout and hit testing.
 
+use super::own_picture_tests::laid_out;
 use super::*;
 use crate::fixture::{glance, look, runs, speaking};
 use netsplit_run::edit::{Change, edit};
-use netsplit_run::{Session, open};
+use netsplit_run::{Session, gallery, open};
 use netsplit_sim::{Intervention, Target, Time};
 
 const SLOW: &str = "[network]\nlatency = \"40ms\"";
@@ -186,4 +187,16 @@ fn single_messages_give_way_to_streams_when_time_runs_too_fast() {
         view.frame(&fast);
         assert!(!view.mail.spots.is_empty() && view.mail.streams.is_empty());
     }
+}
+
+#[test]
+fn a_write_is_pending_in_a_pipeline_until_it_is_committed() {
+    let mut session = open(gallery::find("chain-replication/intro").unwrap()).unwrap();
+    let mut seen: Vec<Option<String>> = Vec::new();
+    while session.step() && session.cursor().time <= session.scenario().until {
+        let scene = laid_out(&*session, (1068.0, 558.0), Language::En).scene.unwrap();
+        seen.push(scene.pending.first().map(ToString::to_string));
+    }
+    seen.dedup();
+    assert_eq!(Vec::from_iter(seen.iter().map(Option::as_deref)), [None, Some("x=1"), None, Some("x=2"), None]);
 }

@@ -101,7 +101,8 @@ fn outage(node: NodeId, panels: &[Panel], boxes: &[Boxes]) -> Option<Range<f64>>
 }
 
 /// The place just before the first message of the subject that a node sends or gets at or after an event.
-/// What it gets after a timeout is an answer, so the timeout stands before that column.
+/// What it gets after a timeout is an answer, so the timeout stands before that column. So does an event from before
+/// the message was sent, if the lane is free there.
 fn before_next_message(
     node: NodeId,
     event: EventId,
@@ -116,7 +117,11 @@ fn before_next_message(
                 let edge = match row.fate {
                     _ if row.name.from == node && row.cause >= event => nth,
                     Fate::Delivered(arrival) if row.name.to == node && arrival > event => {
-                        nth + usize::from(!matches!(mark, Mark::Timeout(_)))
+                        let was_idle = panel.round.columns[..nth].last().is_some_and(|it| {
+                            !it.marks.contains_key(&node) && it.arrows.iter().all(|it| it.name.to != node)
+                        });
+                        let is_before_column = matches!(mark, Mark::Timeout(_)) || (row.cause > event && was_idle);
+                        nth + usize::from(!is_before_column)
                     }
                     _ => continue,
                 };

@@ -10,6 +10,8 @@ use crate::spacetime::requests::Bar;
 const BAR: f64 = 18.0;
 /// The width of a snapshot's cut.
 const CUT: f64 = 11.0;
+/// The opacity of a tinted region.
+const TINT: f64 = 0.12;
 
 impl Painter<'_> {
     /// A bar for each request, in the colour of its value, and dashed until it is answered.
@@ -38,6 +40,17 @@ impl Painter<'_> {
             // Straight and broad: a marker runs inside the cut, and only what is in transit crosses it.
             self.region(&border, self.left(), ink, CUT, 0.0);
         }
+        // Whatever a node does until it records is before the snapshot.
+        let Some(latest) = &view.snapshots.latest else { return };
+        let is_waiting = |lane: &usize| view.tracks.alone(*lane).is_some_and(|node| !latest.nodes.contains(&node));
+        let width = (self.field.scale.x(view.cursor).min(self.right()) - self.left()).max(0.0);
+        self.surface.opacity(TINT);
+        for lane in view.lanes.visible().filter(is_waiting) {
+            let top = view.lanes.y(lane) - view.lanes.height / 2.0;
+            self.surface.rounded(self.left(), top, width, view.lanes.height, 0.0);
+            self.surface.fill(ink);
+        }
+        self.surface.opacity(1.0);
     }
 
     /// Draws a border of this width through a point on each of some lanes, and tints all between it and `edge`. `bend` is the share
@@ -57,7 +70,7 @@ impl Painter<'_> {
         self.surface.stroke(ink, width);
         self.surface.line_to(edge, last.y + reach);
         self.surface.line_to(edge, first.y - reach);
-        self.surface.opacity(0.12);
+        self.surface.opacity(TINT);
         self.surface.fill(ink);
         self.surface.opacity(1.0);
     }
