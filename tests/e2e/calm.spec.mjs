@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
-import { LONG, becomes, changed, copyLink, faster, lab, play, pointAt, run, seed, settled, stands, stop, useTool } from "./lab.mjs";
+import { LONG, becomes, changed, copyLink, faster, lab, play, pointAt, pressAtOnce, run, seed, settled, stands, stop, useTool } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -232,4 +232,14 @@ test("the palette finds an action by other words, and in the other language", as
     await page.locator(".palette-input").fill(typed);
     await becomes(async () => (await page.locator(".palette-row").allInnerTexts()).slice(0, 2).map((it) => it.trim()), (all) => all.includes(first));
   }
+});
+
+test("Enter runs the row that the arrow keys have reached, also before the palette shows that", async () => {
+  const { page } = await open("#raft/calm");
+  await stop(page);
+  await page.keyboard.press("Control+k");
+  await page.locator(".palette-input").fill("slow disk");
+  await becomes(() => page.locator(".palette-row").nth(2).innerText(), /^n3: Slow disk/);
+  await pressAtOnce(page.locator(".palette-input"), ["ArrowDown", "ArrowDown", "Enter"]);
+  await becomes(() => page.locator("#panel-inspector").innerText(), /^n3[^]*Slow disk/m);
 });

@@ -5,7 +5,7 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
 import { field, newScenario, runBuilt } from "./builder.mjs";
-import { becomes, changed, lab, openInspector, painted, remarked, run, sample, stands } from "./lab.mjs";
+import { becomes, changed, lab, openInspector, painted, pressAtOnce, remarked, run, sample, stands } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -43,14 +43,17 @@ async function touch(page, from, to = from) {
   await touchStroke(page, [await middle(page, from), await middle(page, to)]);
 }
 
-/** Goes by what a screen reader says of the cursor. */
+/** What a screen reader says of the cursor. */
+const cursor = (page) => page.locator(".drawing [aria-live]").textContent();
+
 async function moveCursor(page, [lane, step]) {
   await page.locator("#drawing").focus();
   await painted(page);
-  const [, atLane, atStep] = /^n(\d+), step (\d+)/.exec(await page.locator(".drawing [aria-live]").textContent());
+  const [, atLane, atStep] = /^n(\d+), step (\d+)/.exec(await cursor(page));
   for (const [count, back, on] of [[lane - atLane, "ArrowUp", "ArrowDown"], [step - atStep, "ArrowLeft", "ArrowRight"]]) {
     for (let left = Math.abs(count); left > 0; left--) await page.keyboard.press(count < 0 ? back : on);
   }
+  await becomes(() => cursor(page), new RegExp(`^n${lane}, step ${step}\\b`));
 }
 
 async function keyboard(page, ...ends) {
@@ -176,11 +179,10 @@ async function cutThrough(page, device, steps) {
   await press(page, "Cut");
   await says(page, "headline", /^The cut is consistent/);
   if (device !== keyboard) return device === mouse ? mouseStroke(page, points) : touchStroke(page, points);
-  await painted(page);
+  await page.locator("#drawing:focus").waitFor();
   for (let left = steps.length; left > 0; left--) await page.keyboard.press("ArrowUp");
-  for (const step of steps) {
-    await painted(page);
-    const now = Number(/step (\d+)/.exec(await page.locator(".drawing [aria-live]").textContent())[1]);
+  for (const [index, step] of steps.entries()) {
+    const now = Number(/step (\d+)/.exec(await becomes(() => cursor(page), new RegExp(`^n${index + 1}:`)))[1]);
     for (let left = Math.abs(step - now); left > 0; left--) await page.keyboard.press(step < now ? "ArrowLeft" : "ArrowRight");
     await page.keyboard.press("ArrowDown");
   }
@@ -225,6 +227,18 @@ for (const [device, options] of sample([[keyboard, {}], [mouse, {}], [touch, PHO
     assert.deepEqual(errors, []);
   });
 }
+
+test("keys that come faster than the page renders all count", async () => {
+  const { page, errors } = await open("#vector-clock/sandbox");
+  const area = page.locator("#drawing");
+  await pressAtOnce(area, ["Enter", "ArrowRight", " ", "ArrowDown", "ArrowRight", " "]);
+  await shows(page, "100 200 | 210 |");
+  await press(page, "Cut");
+  await says(page, "headline", /^The cut is consistent/);
+  await pressAtOnce(area, ["ArrowRight", "ArrowRight", "ArrowRight", "ArrowUp", "ArrowDown"]);
+  await becomes(() => cursor(page), "n2: the cut is after step 4");
+  assert.deepEqual(errors, []);
+});
 
 test("a right click ends no arrow", async () => {
   const { page } = await open("#vector-clock/sandbox");

@@ -255,6 +255,13 @@ export async function stop(page) {
 export const painted = (page) =>
   page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
 
+/** Sends keys to an element with no rendering between them, as they can come on a slow machine. */
+export function pressAtOnce(element, keys) {
+  return element.evaluate((target, keys) => {
+    for (const key of keys) target.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true, cancelable: true }));
+  }, keys);
+}
+
 /** Plays faster by so many steps. */
 export async function faster(page, steps = 4) {
   for (let presses = 0; presses < steps; presses += 1) await page.keyboard.press("+");

@@ -1,6 +1,6 @@
 //! The command palette: finds any action by name.
 //!
-//! Enter uses the current text of the field, even if the rendered list lags behind.
+//! Keys can come faster than the page renders, so each acts on the latest query and row.
 
 use crate::app::actions::analysis::compare;
 use crate::app::actions::playing::{interventions, run};
@@ -64,47 +64,46 @@ const SHOWN: usize = 12;
 /// Clusters larger than this are searched by selecting first.
 const NODES: u16 = 50;
 
+/// What is typed, and the row of the entries found that Enter runs.
+#[derive(Clone, Default)]
+struct Choice {
+    query: String,
+    row: usize,
+}
+
 #[component]
 pub(crate) fn Palette() -> Html {
     let app = use_app();
     let language = app.language();
     let embedded = app.state().ui.embedded;
     let open = app.state().ui.dialog == Some(Dialog::Palette);
-    let query = use_state(String::new);
-    let at = use_state(|| 0usize);
+    let choice = use_mut_ref(Choice::default);
+    let render = use_force_update();
     let all = use_memo(open, |open| if *open { index(&app) } else { Vec::new() });
-    let onclose = {
-        let (query, at) = (query.clone(), at.clone());
-        Callback::from(move |()| {
-            query.set(String::new());
-            at.set(0);
+    let ask = {
+        let (choice, render) = (choice.clone(), render.clone());
+        Callback::from(move |query: String| {
+            choice.replace(Choice { query, row: 0 });
+            render.force_update();
         })
     };
+    let onclose = ask.reform(|()| String::new());
+    let oninput = ask.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
+    let Choice { query, row: current } = choice.borrow().clone();
     let found: Vec<&Entry> = search(&all, &query).collect();
-    let current = (*at).min(found.len().saturating_sub(1));
-    let oninput = {
-        let (query, at) = (query.clone(), at.clone());
-        Callback::from(move |event: InputEvent| {
-            query.set(event.target_unchecked_into::<HtmlInputElement>().value());
-            at.set(0);
-        })
-    };
     let onkeydown = {
-        let (app, at, last) = (app.clone(), at, found.len().saturating_sub(1));
-        let drawn = query.clone();
+        let (app, all) = (app.clone(), all.clone());
         Callback::from(move |event: KeyboardEvent| {
+            let Choice { query, row } = choice.borrow().clone();
+            let count = search(&all, &query).count().max(1);
             match event.key().as_str() {
-                "ArrowDown" => at.set(if current == last { 0 } else { current + 1 }),
-                "ArrowUp" => at.set(if current == 0 { last } else { current - 1 }),
-                "Enter" => {
-                    let written = event.target_unchecked_into::<HtmlInputElement>().value();
-                    let row = if written == *drawn { current } else { 0 };
-                    let all = index(&app);
-                    search(&all, &written).nth(row).into_iter().for_each(|entry| run(&app, entry));
-                }
+                "ArrowDown" => choice.borrow_mut().row = (row + 1) % count,
+                "ArrowUp" => choice.borrow_mut().row = (row + count - 1) % count,
+                "Enter" => search(&index(&app), &query).nth(row).into_iter().for_each(|entry| run(&app, entry)),
                 _ => return,
             }
             event.prevent_default();
+            render.force_update();
         })
     };
     let option = |(row, entry): (usize, &&Entry)| {
@@ -123,7 +122,7 @@ pub(crate) fn Palette() -> Html {
             <input class="palette-input" role="combobox" aria-expanded="true" aria-controls="palette-list" autofocus={!embedded}
                 aria-activedescendant={(!found.is_empty()).then(|| format!("palette-{current}"))} autocomplete="off"
                 aria-label={language.of(word::OPEN_PALETTE)} placeholder={language.of(word::PALETTE_HINT)}
-                value={(*query).clone()} {oninput} {onkeydown} />
+                value={query.clone()} {oninput} {onkeydown} />
             <ul class="palette-list" id="palette-list" role="listbox" aria-label={language.of(word::OPEN_PALETTE)}>
                 { for found.iter().enumerate().map(option) }
             </ul>

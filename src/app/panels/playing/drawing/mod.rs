@@ -68,6 +68,8 @@ struct Editor {
     app: App,
     language: Language,
     drawing: Rc<Drawing>,
+    /// The size of the figure's area on the page, in pixels.
+    room: Point,
     layout: Layout,
     /// The run's cut, if it is on.
     cut_line: Option<CutLine>,
@@ -93,6 +95,39 @@ impl Statement {
 }
 
 impl Editor {
+    fn new(
+        app: App,
+        drawing: Rc<Drawing>,
+        room: Point,
+        interaction: Rc<RefCell<Interaction>>,
+        render: UseForceUpdateHandle,
+    ) -> Editor {
+        let layout = Layout::new(&drawing, room.x, room.y);
+        let layout = if app.state().is_posed() { layout.without_spare(&drawing, room.x, room.y) } else { layout };
+        let cut_line = app.state().run.cut.clone();
+        // A comparison would give an exercise's answers away.
+        let picked = if drawing.is_exercise || cut_line.is_some() { Vec::new() } else { picked(&app, &drawing) };
+        let language = app.language();
+        Editor { app, language, drawing, room, layout, cut_line, picked, printed_blanks: None, interaction, render }
+    }
+
+    /// Keys can come faster than the page renders, so each acts on the run as it is now. A pointer acts on what is shown.
+    fn key(&self, event: &KeyboardEvent) {
+        let Some(drawing) = Drawing::of(self.app.state().run.session().scenario()) else { return };
+        let now =
+            Editor::new(self.app.clone(), drawing.into(), self.room, self.interaction.clone(), self.render.clone());
+        if now.cut_line.is_some() {
+            cut::key(&now, event);
+        } else if !now.is_fixed() {
+            input::key(&now, event);
+        }
+    }
+
+    /// Whether the drawing is given, so that nobody draws in it.
+    fn is_fixed(&self) -> bool {
+        self.drawing.is_exercise || self.app.state().is_posed()
+    }
+
     fn on<E: 'static>(&self, handle: impl Fn(&Editor, &E) + 'static) -> Callback<E> {
         let editor = self.clone();
         Callback::from(move |event| handle(&editor, &event))
@@ -118,7 +153,7 @@ impl Editor {
     }
 
     fn selected(&self) -> Option<&DrawnEvent> {
-        if self.drawing.is_exercise || self.cut_line.is_some() || self.app.state().is_posed() {
+        if self.is_fixed() || self.cut_line.is_some() {
             return None;
         }
         self.drawing.event(self.interaction.borrow().cursor?)
@@ -168,27 +203,12 @@ pub(crate) fn DrawingPanel() -> Html {
         }
     });
     let Some(drawing) = (*drawing).clone() else { return Html::default() };
-    let layout = Layout::new(&drawing, size.0.into(), size.1.into());
-    let cut_line = app.state().run.cut.clone();
-    // A comparison would give an exercise's answers away.
-    let picked = if drawing.is_exercise || cut_line.is_some() { Vec::new() } else { picked(&app, &drawing) };
     let is_posed = app.state().is_posed();
-    let layout = if is_posed { layout.without_spare(&drawing, size.0.into(), size.1.into()) } else { layout };
-    let editor = Editor {
-        language: app.language(),
-        app,
-        drawing,
-        layout,
-        cut_line,
-        picked,
-        printed_blanks: None,
-        interaction,
-        render,
-    };
+    let editor = Editor::new(app, drawing, point(size.0.into(), size.1.into()), interaction, render);
     html! {
         <div class="drawing" ref={panel} data-exercise={editor.drawing.is_exercise.then_some("")}>
             if !is_posed { { headline(&editor) } }
-            { area(&editor, point(size.0.into(), size.1.into())) }
+            { area(&editor) }
             { summary(&editor) }
             if !is_posed { { toolbar::toolbar(&editor) } }
             if editor.cut_line.is_some() { { cut::for_screen_readers(&editor) } } else { { wording::for_screen_readers(&editor) } }
@@ -227,11 +247,10 @@ fn headline(editor: &Editor) -> Html {
     }
 }
 
-/// `room` is its own size on the page.
-fn area(editor: &Editor, room: Point) -> Html {
-    let Editor { language, layout, drawing, .. } = editor;
+fn area(editor: &Editor) -> Html {
+    let Editor { language, layout, drawing, room, .. } = editor;
     let is_cutting = editor.cut_line.is_some();
-    let is_fixed = drawing.is_exercise || editor.app.state().is_posed();
+    let is_fixed = editor.is_fixed();
     let size = layout.size(layout.steps);
     // The question of a fresh problem shares a phone's height with it, and all of it is given.
     let whole = (room.x / size.x).min(room.y / size.y);
@@ -268,7 +287,7 @@ fn area(editor: &Editor, room: Point) -> Html {
         [input::press, input::hover, input::release, input::leave, input::leave]
     };
     let [onpointerdown, onpointermove, onpointerup, onpointercancel, onpointerleave] = handlers.map(|it| editor.on(it));
-    let onkeydown = if is_cutting { editor.on(cut::key) } else { editor.on(input::key) };
+    let onkeydown = editor.on(Editor::key);
     html! {
         <>
             <div class="drawing-area" id={AREA} role="application" tabindex="0" aria-label={label} aria-describedby="drawing-keys"

@@ -29,10 +29,12 @@ pub(crate) fn PrintedDrawing(Props { drawing, blanks, label }: &Props) -> Html {
     let render = use_force_update();
     // Paper is wide enough for lanes from left to right, also if a phone prints it.
     let layout = Layout::directed(drawing, 0.0, 0.0, false);
+    let size = layout.size(drawing.last_step() + 1);
     let editor = Editor {
         language: app.language(),
         app,
         drawing: drawing.clone(),
+        room: size,
         layout,
         cut_line: None,
         picked: Vec::new(),
@@ -40,7 +42,6 @@ pub(crate) fn PrintedDrawing(Props { drawing, blanks, label }: &Props) -> Html {
         interaction: Rc::default(),
         render,
     };
-    let size = layout.size(drawing.last_step() + 1);
     html! {
         <svg role="img" aria-label={label} width={size.x.to_string()} viewBox={format!("0 0 {} {}", size.x, size.y)}>
             { figure::figure(&editor) }
