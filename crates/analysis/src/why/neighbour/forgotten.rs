@@ -6,11 +6,13 @@
 
 use super::{Search, start};
 use crate::replay::work;
+use crate::why::changes::Change;
 use crate::why::code::script::names;
 use crate::why::outline::Outline;
 use crate::why::record::Fault;
 use netsplit_run::open_to_judge;
-use netsplit_sim::{Bilingual, EventId, InterventionKind, told};
+use netsplit_sim::{Bilingual, EventId, told};
+use netsplit_text::SharedSort;
 
 /// The most variables that a story names as forgotten.
 const MOST_FORGOTTEN: usize = 3;
@@ -79,30 +81,18 @@ fn on_disk(script: &str, variable: &str) -> String {
 /// The variables that a crash has lost, and that a step reads before they change again.
 fn read_after(outline: &Outline, crash: &Fault) -> Vec<Forgotten> {
     let record = outline.record;
-    let mut all = Vec::new();
+    let mut all: Vec<Forgotten> = Vec::new();
     let Some(restart) = record.repair(crash).map(|it| it.event) else { return all };
     let Some(node) = record[restart].node else { return all };
-    let mut lost: Vec<&str> = Vec::new();
-    for change in &record[restart].changes {
-        let Some(variable) = record.variables[node.index()].get(change.variable()) else { continue };
-        // If a restart adds something to the disk, its handler has written that.
-        let is_lost = !variable.is_durable || change.is_loss() || crash.kind == InterventionKind::Wipe;
-        if is_lost && !lost.contains(&change.variable()) {
-            lost.push(change.variable());
+    let lost = record[restart].changes.iter().filter(|it| record.is_lost_in(crash, it)).map(Change::variable);
+    for variable in lost.filter(|it| record.variables[node.index()].contains_key(*it)) {
+        if all.iter().all(|it| it.variable != variable)
+            && let Some(reader) = outline.first_reader(restart, variable)
+        {
+            all.push(Forgotten { variable: variable.to_owned(), restart, reader, is_saved_by_disk: false });
         }
     }
-    for event in (restart.0 + 1..=outline.end.0).map(EventId).filter(|event| record[*event].node == Some(node)) {
-        if lost.is_empty() || record.crash_before(event).is_some() {
-            break;
-        }
-        if outline.steps.get(&event).is_some_and(|step| step.matters()) {
-            let reads = outline.code.reads(record, event);
-            for variable in lost.extract_if(.., |variable| reads.contains(*variable)) {
-                all.push(Forgotten { variable: variable.to_owned(), restart, reader: event, is_saved_by_disk: false });
-            }
-        }
-        lost.retain(|variable| record[event].changes.iter().all(|change| change.variable() != *variable));
-    }
+    all.shared_sort_by_key(|it| it.reader);
     all
 }
 

@@ -104,6 +104,22 @@ impl Outline<'_> {
         let handler = self.record.handler(event);
         Some(1 + self.steps.iter().position(|(own, step)| *own == handler || step.faults.contains(&event))?)
     }
+
+    /// The first step that matters and reads a variable after a restart, before that has a new value.
+    pub fn first_reader(&self, restart: EventId, variable: &str) -> Option<EventId> {
+        let record = self.record;
+        let later = (restart.0 + 1..=self.end.0).map(EventId).filter(|it| record[*it].node == record[restart].node);
+        for event in later.take_while(|it| record.crash_before(*it).is_none()) {
+            let matters = self.steps.get(&event).is_some_and(Chosen::matters);
+            if matters && self.code.reads(record, event).contains(variable) {
+                return Some(event);
+            }
+            if record[event].changes.iter().any(|change| change.variable() == variable) {
+                break;
+            }
+        }
+        None
+    }
 }
 
 impl Chosen {

@@ -307,6 +307,13 @@ impl Record {
         (self.repair(crash)?.event == event).then_some(crash)
     }
 
+    /// Whether a change at the restart after a crash is the crash's doing. Anything else is new on the disk, and the handler of
+    /// the start has written it.
+    pub fn is_lost_in(&self, crash: &Fault, change: &Change) -> bool {
+        let is_durable = self.variables[crash.nodes[0].index()].get(change.variable()).is_some_and(|it| it.is_durable);
+        !is_durable || change.is_loss() || crash.kind == InterventionKind::Wipe
+    }
+
     /// The value that a variable has just before an event, if that is small.
     pub fn value(&self, event: EventId, variable: &str) -> Option<&Value> {
         let writes = &self.variables[self[event].node?.index()].get(variable)?.writes;

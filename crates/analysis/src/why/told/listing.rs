@@ -195,15 +195,14 @@ impl Lister<'_> {
         let node = record[event].node?;
         let changes = &record[event].changes;
         let is_lost = |change: &&Change| {
-            let is_durable = record.variables[node.index()].get(change.variable()).is_some_and(|it| it.is_durable);
-            // Anything else on the disk is new, and the handler of the start has written it.
-            let is_gone = !is_durable || change.is_loss() || crash.kind == InterventionKind::Wipe;
-            is_gone && !change.old.is_null() && self.outline.code.change_text(record, change).is_some()
+            let is_gone = record.is_lost_in(crash, change) && !change.old.is_null();
+            is_gone && self.outline.code.change_text(record, change).is_some()
         };
         let affected = self.divergence(event).map(|it| it.affected(record)).unwrap_or_default();
         let mut lost = Vec::from_iter(affected.into_iter().map(|nth| &changes[nth]).filter(is_lost));
         if lost.is_empty() {
-            lost.extend(changes.iter().filter(is_lost).filter(|it| self.is_missed(event, it.variable())));
+            let is_missed = |change: &&Change| self.outline.first_reader(event, change.variable()).is_some();
+            lost.extend(changes.iter().filter(is_lost).filter(is_missed));
             let disputed = self.outline.steps.get(&event).into_iter().flat_map(|step| step.changes());
             lost.extend(disputed.map(|nth| &changes[nth]).filter(is_lost));
             // The handler of the start may have set a variable that still had its first value.
@@ -217,21 +216,6 @@ impl Lister<'_> {
             }
         }
         (!variables.is_empty()).then(|| Fact::new(event, Some(node), FactKind::Forgets(variables), Rank::Main))
-    }
-
-    /// Whether a step that matters reads a variable after a restart, before that has a new value.
-    fn is_missed(&self, restart: EventId, variable: &str) -> bool {
-        let record = self.record;
-        let later = (restart.0 + 1..=self.outline.end.0).map(EventId);
-        for event in later.filter(|event| record[*event].node == record[restart].node) {
-            if self.matters(event) && self.outline.code.reads(record, event).contains(variable) {
-                return true;
-            }
-            if record[event].changes.iter().any(|change| change.variable() == variable) {
-                break;
-            }
-        }
-        false
     }
 
     fn moment(&self, event: EventId, moment: &Moment) -> Option<Fact> {
