@@ -34,7 +34,7 @@ pub(super) fn incarnation(number: Incarnation) -> Item {
 fn news(records: &Records) -> Vec<Item> {
     let mut news: Vec<_> = records.iter().filter(|(_, it)| it.status != Status::Active || it.incarnation > 1).collect();
     news.sort_by_key(|(_, record)| record.status == Status::Active);
-    let items = news.into_iter().take(2).map(|(node, record)| {
+    let items = news.into_iter().take(2).enumerate().map(|(nth, (node, record))| {
         let status = match record.status {
             Status::Active => Item::yes(ACTIVE),
             Status::Suspect => Item::word(words("suspected", "被怀疑")),
@@ -44,7 +44,9 @@ fn news(records: &Records) -> Vec<Item> {
         // Good news outweighs bad news only by its number.
         let raised =
             (record.status == Status::Active).then(|| Item::note(told!("inc. {}", "世代 {}", record.incarnation)));
-        Item::group([Item::Node(node), status].into_iter().chain(raised))
+        // Without it, "Ping n5 failed" reads as a ping that has failed.
+        let heading = (nth == 0).then(|| Item::note(words("news:", "捎带：")));
+        Item::group(heading.into_iter().chain([Item::Node(node), status]).chain(raised))
     });
     items.collect()
 }
