@@ -172,9 +172,9 @@ fn raft_marks_its_moments() {
     assert_eq!(
         told(&*play("raft", &[], 250, &N2_TAKES_OVER)),
         [
-            "!n1 wins term 1, counting the votes of n1 and n2",
+            "!n1 leads term 1, counting the votes of n1 and n2",
             "!n1 stores A, at index 1 with term 1",
-            "!n2 wins term 2, counting the votes of n2 and n3",
+            "!n2 leads term 2, counting the votes of n2 and n3",
             "!n2 stores B, at index 1 with term 2",
             "n3 stores B, at index 1 with term 2",
             "!n2 commits B, at index 1",
@@ -187,11 +187,18 @@ fn raft_marks_its_moments() {
 }
 
 #[test]
+fn a_leader_that_fails_to_step_down_is_not_said_to_win() {
+    let change = [("        votedFor = none\n        role = \"follower\"\n", "")];
+    let told = told(&*play("raft", &change, 75, &[N1_STANDS, (60, "fire = 'n2'")]));
+    assert_eq!(told[1], "!n1 leads term 2, counting the votes of n1 and n2");
+}
+
+#[test]
 fn an_event_is_told_by_the_moments_that_it_begins_and_ends() {
     let session = play("raft", &[], 250, &N2_TAKES_OVER);
     let events = (0..session.cursor().events).map(netsplit_sim::EventId);
     let told = Vec::from_iter(events.filter_map(|event| moments_of_event(&*session, event)).map(|it| it.unwrap().en));
-    assert_eq!(told[..2], ["n1 wins term 1", "n1 stores A"]);
+    assert_eq!(told[..2], ["n1 leads term 1", "n1 stores A"]);
     assert!(told.iter().any(|it| it.starts_with("n1 loses A, stores B")), "{told:?}");
 }
 

@@ -351,16 +351,9 @@ impl Reader<'_> {
         for value in words_after(clause, "accepts ").into_iter().filter(|value| !value.is_empty()) {
             claims.push(steps.iter().any(|event| self.variables(node, *event)["v_a"] == value));
         }
-        let is_in = |event: EventId, role: &str, term: &str| {
-            self.printed(&self.variables(node, event)["currentTerm"]) == term
-                && has(event, &format!("role = \"{role}\""))
-        };
-        for term in words_after(clause, "wins term ").into_iter().chain(words_after(clause, "is leader in term ")) {
-            claims.push(steps.iter().any(|it| is_in(*it, "leader", term)));
-        }
-        for term in words_after(clause, "wins term ") {
-            let mut own = self.session.trace().events_in(0..self.note.event.0).filter(|(_, row)| row.node == node);
-            claims.push(own.any(|(event, _)| is_in(event, "candidate", term)));
+        for term in words_after(clause, "leads term ") {
+            let is_in_term = |event| self.printed(&self.variables(node, event)["currentTerm"]) == term;
+            claims.push(steps.iter().any(|it| is_in_term(*it) && has(*it, "role = \"leader\"")));
         }
         for (words, kind) in [("the votes of ", "Vote"), ("promises from ", "Promise")] {
             for from in after(words).into_iter().flat_map(|list| nodes_in(self.session, list)) {

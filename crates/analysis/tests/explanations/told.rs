@@ -60,19 +60,19 @@ fn figure_8_reads_as_in_the_paper() {
     assert_eq!(
         english(&told),
         [
-            "n1 times out (`election`), wins term 1 (counting the votes of n1 and n2), gets the request `command A` \
+            "n1 times out (`election`), leads term 1 (counting the votes of n1 and n2), gets the request `command A` \
              and stores A (at index 1 with term 1); n1's AppendEntries does not reach n2 and n3.",
-            "n3 times out (`election`) and wins term 2 (counting the votes of n2 and n3).",
+            "n3 times out (`election`) and leads term 2 (counting the votes of n2 and n3).",
             "n3 gets the request `command B` and stores B (at index 1 with term 2); n3's AppendEntries does not \
              reach n1 and n2.",
-            "n1 times out (`heartbeat`), times out (`election`) and wins term 3 (counting the votes of n1 and n2); \
+            "n1 times out (`heartbeat`), times out (`election`) and leads term 3 (counting the votes of n1 and n2); \
              n1's AppendEntries does not reach n3.",
             "n2 stores A (at index 1 with term 1).",
             "n1 gets n2's AppendReply (index: 1, success: true, term: 3) and commits A (at index 1). The change acts \
              here: the original would have commitIndex = 0 instead of 1, because `termAt(N) == currentTerm` is false, \
              with currentTerm = 3.",
             "The network is partitioned into n2 n3 | n1.",
-            "n3 times out (`heartbeat`), times out (`election`) and wins term 4 (counting the votes of n2 and n3). \
+            "n3 times out (`heartbeat`), times out (`election`) and leads term 4 (counting the votes of n2 and n3). \
              `leader_completeness` is violated: n3 leads term 4 without the committed entry A.",
         ]
     );
@@ -96,11 +96,11 @@ fn a_variable_that_moves_to_memory_acts_at_the_restart() {
         [
             "The link n2 → n1 is cut.",
             "n1 times out (`election`); n3 sets votedFor = n1.",
-            "n1 wins term 1 (counting the votes of n1 and n3); n1's AppendEntries does not reach n2.",
+            "n1 leads term 1 (counting the votes of n1 and n3); n1's AppendEntries does not reach n2.",
             "n3 crashes, restarts from its disk and has forgotten votedFor = n1. The change acts here: the original \
              would have votedFor = n1 instead of none.",
             "n2 times out (`election`); n3 sets votedFor = n2.",
-            "n2 wins term 1 (counting the votes of n2 and n3). `election_safety` is violated: n2 acts as leader in \
+            "n2 leads term 1 (counting the votes of n2 and n3). `election_safety` is violated: n2 acts as leader in \
              term 1, as n1 has too.",
         ]
     );
@@ -358,7 +358,7 @@ fn a_change_is_marked_where_it_first_acts_and_each_node_keeps_its_order() {
     assert_eq!(
         english(&told),
         [
-            "n1 times out (`election`) and wins term 1 (counting the votes of n1 and n2).",
+            "n1 times out (`election`) and leads term 1 (counting the votes of n1 and n2).",
             "n1 gets the request `command A` and stores A (at index 1 with term 1).",
             "n1 gets the request `command B` and stores B (at index 2 with term 1); n2 stores A (at index 1 with \
              term 1), as does n3; n2 stores B (at index 2 with term 1), as does n3.",
@@ -368,7 +368,7 @@ fn a_change_is_marked_where_it_first_acts_and_each_node_keeps_its_order() {
             "n2 gets n1's earlier AppendEntries only now and loses B. The change acts here again: the original would \
              have log[1] = {term: 1, value: \"B\"} instead of none, because `termAt(index) != entry.term` is false.",
             "The network is partitioned into n2 n3 | n1.",
-            "n2 times out (`election`) and wins term 2 (counting the votes of n2 and n3). `leader_completeness` is \
+            "n2 times out (`election`) and leads term 2 (counting the votes of n2 and n3). `leader_completeness` is \
              violated: n2 leads term 2 without the committed entry B.",
         ]
     );

@@ -17,7 +17,7 @@ pub(super) const MARKS: &[Mark] = &[
 pub struct Moment {
     /// The node.
     pub node: NodeId,
-    /// It follows the node's name: "wins term 2".
+    /// It follows the node's name: "leads term 2".
     pub text: Bilingual,
     /// What the author has written after the first comma: "with the votes of n1 and n2".
     pub detail: Bilingual,
