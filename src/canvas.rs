@@ -1,5 +1,6 @@
 //! What the drawings get from the browser: canvases, the widths of texts, and the colours of the theme.
 
+use js_sys::{Object, Reflect};
 use netsplit_draw::geometry::Point;
 use netsplit_draw::palette::{Fonts, Ink};
 use netsplit_draw::surface::Canvas;
@@ -10,12 +11,15 @@ use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
 /// A surface on a canvas in the page; nothing if the browser refuses a 2D context.
 pub fn surface(element: HtmlCanvasElement) -> Option<Surface> {
-    Some(Surface::new(HtmlCanvas::of(element)?))
+    Some(Surface::new(HtmlCanvas::of(element, &Object::new())?))
 }
 
 /// A surface outside the page, of this size in CSS pixels, with `ratio` pixels of its own for each.
 pub fn detached(size: (f64, f64), ratio: f64, background: &Ink) -> Option<Surface> {
-    Some(Surface::detached(HtmlCanvas::of(new_element()?)?, size, ratio, background))
+    // It is there to be read. Otherwise the browser would move it off the graphics card halfway, and paint other pixels.
+    let options = Object::new();
+    Reflect::set(&options, &"willReadFrequently".into(), &true.into()).ok()?;
+    Some(Surface::detached(HtmlCanvas::of(new_element()?, &options)?, size, ratio, background))
 }
 
 /// Reads the tokens from the page's root element. Do so again when the theme changes.
@@ -63,8 +67,8 @@ struct HtmlCanvas {
 }
 
 impl HtmlCanvas {
-    fn of(element: HtmlCanvasElement) -> Option<Box<HtmlCanvas>> {
-        let context = element.get_context("2d").ok().flatten()?.dyn_into().ok()?;
+    fn of(element: HtmlCanvasElement, options: &Object) -> Option<Box<HtmlCanvas>> {
+        let context = element.get_context_with_context_options("2d", options).ok().flatten()?.dyn_into().ok()?;
         Some(Box::new(HtmlCanvas { element, context }))
     }
 

@@ -3,6 +3,7 @@
 
 use crate::app::stage::figures::{self, Figure, Format};
 use netsplit_draw::{Language, Palette};
+use netsplit_parts::export;
 use netsplit_protocols::About;
 use netsplit_protocols::subjects::subjects;
 use netsplit_run::file::parse_reading;
@@ -24,15 +25,17 @@ const LONGEST_STEP: Span = Span::secs(60);
 /// All protocols by subject, the course and the names of the lessons, as JSON. Texts are pairs of English and Chinese.
 #[wasm_bindgen]
 pub fn outline() -> String {
-    let subjects = subjects().into_iter().map(|(title, protocols)| {
+    export!(|| -> String {
+        let subjects = subjects().into_iter().map(|(title, protocols)| {
         json!({ "title": pair(title), "protocols": protocols.into_iter().map(protocol).collect::<Value>() })
     });
-    let outline = json!({
-        "subjects": subjects.collect::<Value>(),
-        "course": course_outline(),
-        "lessons": lesson::NAMES,
-    });
-    outline.to_string()
+        let outline = json!({
+            "subjects": subjects.collect::<Value>(),
+            "course": course_outline(),
+            "lessons": lesson::NAMES,
+        });
+        outline.to_string()
+    })
 }
 
 fn course_outline() -> Value {
@@ -73,18 +76,20 @@ fn item(address: &Address) -> Value {
 /// The file has a mistake.
 #[wasm_bindgen]
 pub fn reading_outline(text: &str) -> Result<String, JsError> {
-    let reading = parse_reading(text)?;
-    let parts = reading.parts.iter().map(|part| {
-        json!({
-            "caption": pair(&part.caption),
-            "text": pair(&part.text),
-            "run": part.figure.address(),
-            "file": part.figure.file(),
-            "note": part.note,
-        })
-    });
-    Ok(json!({ "about": pair(&reading.about), "sources": reading.sources, "parts": parts.collect::<Value>() })
-        .to_string())
+    export!(|text: &str| -> Result<String, JsError> {
+        let reading = parse_reading(text)?;
+        let parts = reading.parts.iter().map(|part| {
+            json!({
+                "caption": pair(&part.caption),
+                "text": pair(&part.text),
+                "run": part.figure.address(),
+                "file": part.figure.file(),
+                "note": part.note,
+            })
+        });
+        Ok(json!({ "about": pair(&reading.about), "sources": reading.sources, "parts": parts.collect::<Value>() })
+            .to_string())
+    })
 }
 
 /// The title of an item, given the text of its file, as JSON.
@@ -93,7 +98,9 @@ pub fn reading_outline(text: &str) -> Result<String, JsError> {
 /// The address or the file has a mistake.
 #[wasm_bindgen]
 pub fn title_of(address: &str, text: Option<String>) -> Result<String, JsError> {
-    Ok(pair(&Address::parse(address)?.0.summary(text.as_deref())?.title).to_string())
+    export!(|address: &str, text: Option<String>| -> Result<String, JsError> {
+        Ok(pair(&Address::parse(address)?.0.summary(text.as_deref())?.title).to_string())
+    })
 }
 
 /// The tokens of a script that have a colour, as JSON: the kind of each, and its start and end in bytes.
@@ -144,12 +151,14 @@ fn protocol(about: &'static About) -> Value {
 /// The file has a mistake, or a step cannot be taken.
 #[wasm_bindgen]
 pub fn lesson_outline(text: &str) -> Result<String, JsError> {
-    let read = lesson::read(text)?;
-    let mut session = lesson::begin(&read)?;
-    let steps = read.steps.iter().map(|step| take(step, &mut session));
-    let steps = steps.collect::<Result<Value, JsError>>()?;
-    let (title, about) = (pair(&read.title), pair(&read.about));
-    Ok(json!({ "title": title, "about": about, "minutes": read.minutes, "steps": steps }).to_string())
+    export!(|text: &str| -> Result<String, JsError> {
+        let read = lesson::read(text)?;
+        let mut session = lesson::begin(&read)?;
+        let steps = read.steps.iter().map(|step| take(step, &mut session));
+        let steps = steps.collect::<Result<Value, JsError>>()?;
+        let (title, about) = (pair(&read.title), pair(&read.about));
+        Ok(json!({ "title": title, "about": about, "minutes": read.minutes, "steps": steps }).to_string())
+    })
 }
 
 /// The texts of a file of notes, as JSON. `next` is the scenario to see next, and `puzzle` the address of the one about the run's bug.
@@ -158,24 +167,26 @@ pub fn lesson_outline(text: &str) -> Result<String, JsError> {
 /// The file has a mistake, or its run does not show a note.
 #[wasm_bindgen]
 pub fn notes_outline(text: &str) -> Result<String, JsError> {
-    let file = notes::read(text, None)?;
-    let mut told = Vec::new();
-    for (scenario, written) in runs(&file) {
-        for placed in notes::place(written, &mut *notes::begin(written, scenario, &[])?) {
-            let note = placed.map_err(|why| JsError::new(&format!("{}: {why:?}", file.scenario.name)))?;
-            told.push(json!({ "text": pair(&note.text), "caption": note.caption.as_ref().map(pair) }));
+    export!(|text: &str| -> Result<String, JsError> {
+        let file = notes::read(text, None)?;
+        let mut told = Vec::new();
+        for (scenario, written) in runs(&file) {
+            for placed in notes::place(written, &mut *notes::begin(written, scenario, &[])?) {
+                let note = placed.map_err(|why| JsError::new(&format!("{}: {why:?}", file.scenario.name)))?;
+                told.push(json!({ "text": pair(&note.text), "caption": note.caption.as_ref().map(pair) }));
+            }
         }
-    }
-    let Scenario { name, protocol, bugs, .. } = &file.scenario;
-    let outline = json!({
-        "question": file.question.as_ref().map(pair),
-        "answer": file.answer.as_ref().map(pair),
-        "notes": told,
-        "hasRule": file.with_rule.is_some(),
-        "next": file.next.clone().or_else(|| best_scenarios::after(name).map(|it| it.full_name())),
-        "puzzle": bugs.first().and_then(|bug| lesson::puzzle_of_bug(protocol, bug)).map(|name| Address::Puzzle(name).to_string()),
-    });
-    Ok(outline.to_string())
+        let Scenario { name, protocol, bugs, .. } = &file.scenario;
+        let outline = json!({
+            "question": file.question.as_ref().map(pair),
+            "answer": file.answer.as_ref().map(pair),
+            "notes": told,
+            "hasRule": file.with_rule.is_some(),
+            "next": file.next.clone().or_else(|| best_scenarios::after(name).map(|it| it.full_name())),
+            "puzzle": bugs.first().and_then(|bug| lesson::puzzle_of_bug(protocol, bug)).map(|name| Address::Puzzle(name).to_string()),
+        });
+        Ok(outline.to_string())
+    })
 }
 
 /// The run of a file of notes and the one with the rule on, each with its notes.
@@ -202,9 +213,12 @@ impl Painter {
 
     /// The figure that the front page opens on.
     pub fn front_page(&self, sizes: &[f64]) -> String {
-        let mut drawn = Value::Null;
-        figures::of_front_page(&self.formats(sizes), &mut |figure| drawn = self.draw(figure));
-        drawn.to_string()
+        let painter = self;
+        export!(|painter: &Painter, sizes: &[f64]| -> String {
+            let mut drawn = Value::Null;
+            figures::of_front_page(&painter.formats(sizes), &mut |figure| drawn = painter.draw(figure));
+            drawn.to_string()
+        })
     }
 
     /// The figure of the note at a place, from 0.
@@ -212,7 +226,7 @@ impl Painter {
     /// # Errors
     /// The file has a mistake, or its run does not show a note.
     pub fn nth_note(&self, file: &str, place: usize, sizes: &[f64]) -> Result<String, JsError> {
-        self.note(file, sizes, |_| place)
+        self.note(file, sizes, &|_| place)
     }
 
     /// That of its middle note: the run's subject is there by then.
@@ -220,7 +234,7 @@ impl Painter {
     /// # Errors
     /// The same.
     pub fn middle_note(&self, file: &str, sizes: &[f64]) -> Result<String, JsError> {
-        self.note(file, sizes, |count| count / 2)
+        self.note(file, sizes, &|count| count / 2)
     }
 
     /// A list with the figure of each note, and then that of the run with the rule on, which `hasRuleOn`.
@@ -228,16 +242,19 @@ impl Painter {
     /// # Errors
     /// The same.
     pub fn all_notes(&self, file: &str, sizes: &[f64]) -> Result<String, JsError> {
-        let (file, mut drawn) = (notes::read(file, None)?, Vec::new());
-        for (nth, (scenario, written)) in runs(&file).enumerate() {
-            let mut see = |figure: Figure| {
-                let mut one = self.draw(figure);
-                one["hasRuleOn"] = (nth > 0).into();
-                drawn.push(one);
-            };
-            figures::of_notes(scenario, written, &self.formats(sizes), &mut see).map_err(for_js)?;
-        }
-        Ok(Value::from(drawn).to_string())
+        let painter = self;
+        export!(|painter: &Painter, file: &str, sizes: &[f64]| -> Result<String, JsError> {
+            let (file, mut drawn) = (notes::read(file, None)?, Vec::new());
+            for (nth, (scenario, written)) in runs(&file).enumerate() {
+                let mut see = |figure: Figure| {
+                    let mut one = painter.draw(figure);
+                    one["hasRuleOn"] = (nth > 0).into();
+                    drawn.push(one);
+                };
+                figures::of_notes(scenario, written, &painter.formats(sizes), &mut see).map_err(for_js)?;
+            }
+            Ok(Value::from(drawn).to_string())
+        })
     }
 
     /// A list with the figure of each step of a lesson.
@@ -245,9 +262,13 @@ impl Painter {
     /// # Errors
     /// The file has a mistake, or a step cannot be taken.
     pub fn lesson(&self, file: &str, sizes: &[f64]) -> Result<String, JsError> {
-        let mut drawn = Vec::new();
-        figures::of_lesson(file, &self.formats(sizes), &mut |figure| drawn.push(self.draw(figure))).map_err(for_js)?;
-        Ok(Value::from(drawn).to_string())
+        let painter = self;
+        export!(|painter: &Painter, file: &str, sizes: &[f64]| -> Result<String, JsError> {
+            let mut drawn = Vec::new();
+            figures::of_lesson(file, &painter.formats(sizes), &mut |figure| drawn.push(painter.draw(figure)))
+                .map_err(for_js)?;
+            Ok(Value::from(drawn).to_string())
+        })
     }
 }
 
@@ -262,17 +283,24 @@ impl Painter {
     }
 
     /// `place` chooses the note, from their number.
-    fn note(&self, file: &str, sizes: &[f64], place: impl Fn(usize) -> usize) -> Result<String, JsError> {
-        let file = notes::read(file, None)?;
-        let (wanted, mut drawn) = (place(file.notes.len()), Value::Null);
-        let mut see = |figure: Figure| {
-            if figure.place == wanted {
-                drawn = self.draw(figure);
-            }
-        };
-        let until_then = file.notes.get(..=wanted).unwrap_or_default();
-        figures::of_notes(&file.scenario, until_then, &self.formats(sizes), &mut see).map_err(for_js)?;
-        Ok(drawn.to_string())
+    fn note(&self, file: &str, sizes: &[f64], place: &dyn Fn(usize) -> usize) -> Result<String, JsError> {
+        let painter = self;
+        export!(|painter: &Painter,
+                 file: &str,
+                 sizes: &[f64],
+                 place: &dyn Fn(usize) -> usize|
+         -> Result<String, JsError> {
+            let file = notes::read(file, None)?;
+            let (wanted, mut drawn) = (place(file.notes.len()), Value::Null);
+            let mut see = |figure: Figure| {
+                if figure.place == wanted {
+                    drawn = painter.draw(figure);
+                }
+            };
+            let until_then = file.notes.get(..=wanted).unwrap_or_default();
+            figures::of_notes(&file.scenario, until_then, &painter.formats(sizes), &mut see).map_err(for_js)?;
+            Ok(drawn.to_string())
+        })
     }
 }
 

@@ -1,6 +1,7 @@
 //! The same hashes everywhere. `tests/parity/expected.txt` holds them: the native test here writes that file when asked to
 //! (NETSPLIT_BLESS=1), and the released program must come to the same in Node.js and in Chromium (tests/e2e/parity.spec.mjs).
 
+use netsplit_parts::export;
 use netsplit_run::{gallery, open};
 use netsplit_search::sweep::random_scenario;
 use wasm_bindgen::prelude::*;
@@ -15,26 +16,28 @@ const EVENTS: u32 = 3_000;
 /// There is no run of this name, or it cannot be played.
 #[wasm_bindgen]
 pub fn hashes(name: &str, script: Option<String>) -> Result<String, String> {
-    let seed = name.strip_prefix("generated ").and_then(|seed| seed.parse().ok());
-    let mut scenario = seed.map(random_scenario).or_else(|| gallery::find(name)).ok_or("there is no such run")?;
-    if let Some(script) = script {
-        scenario = scenario.with_script(&script);
-    }
-    let until = scenario.until;
-    let mut session = open(scenario).map_err(|error| error.to_string())?;
-    while session.cursor().events < EVENTS && session.cursor().time < until {
-        let before = session.cursor();
-        session.advance(until, EVENTS - before.events);
-        if session.cursor() == before {
-            break;
+    export!(|name: &str, script: Option<String>| -> Result<String, String> {
+        let seed = name.strip_prefix("generated ").and_then(|seed| seed.parse().ok());
+        let mut scenario = seed.map(random_scenario).or_else(|| gallery::find(name)).ok_or("there is no such run")?;
+        if let Some(script) = script {
+            scenario = scenario.with_script(&script);
         }
-    }
-    let events = session.cursor().events;
-    let quarters = [1, 2, 3, 4].map(|quarter| {
-        session.seek(events * quarter / 4);
-        format!("{:016x}", session.hash())
-    });
-    Ok(format!("{events} events, {}", quarters.join(" ")))
+        let until = scenario.until;
+        let mut session = open(scenario).map_err(|error| error.to_string())?;
+        while session.cursor().events < EVENTS && session.cursor().time < until {
+            let before = session.cursor();
+            session.advance(until, EVENTS - before.events);
+            if session.cursor() == before {
+                break;
+            }
+        }
+        let events = session.cursor().events;
+        let quarters = [1, 2, 3, 4].map(|quarter| {
+            session.seek(events * quarter / 4);
+            format!("{:016x}", session.hash())
+        });
+        Ok(format!("{events} events, {}", quarters.join(" ")))
+    })
 }
 
 #[cfg(test)]

@@ -36,7 +36,7 @@ const TEXTS = {
 };
 
 const loader = [...document.scripts].find((script) => script.dataset.wasm);
-/** @param {"js" | "wasm" | "scenarios"} name */
+/** @param {"js" | "wasm" | "scenarios" | "parts"} name */
 const at = (name) => new URL(loader?.dataset[name] ?? "", document.baseURI);
 
 // The program removes these elements when it starts. Changing them afterwards does no harm.
@@ -93,6 +93,20 @@ function show(state) {
 }
 
 /**
+ * Those of some names that a link has near its beginning, in their order there: its scenario's, and then its protocol's.
+ * @param {string} link @param {string[]} names
+ */
+async function namesIn(link, names) {
+  // A link is a digit, and base64url of a checksum and a compressed run (crates/run/src/stored/link/codec.rs).
+  const bytes = Uint8Array.from(atob(link.slice(1).replaceAll("-", "+").replaceAll("_", "/")), (letter) => letter.charCodeAt(0));
+  const unpacked = new Blob([bytes.slice(CHECKSUM_BYTES)]).stream().pipeThrough(new DecompressionStream("deflate-raw"));
+  const beginning = new TextDecoder().decode((await unpacked.getReader().read()).value);
+  /** A name stands after its length. @param {string} name */
+  const place = (name) => beginning.indexOf(String.fromCharCode(name.length) + name);
+  return names.filter((name) => place(name) >= 0).sort((one, other) => place(one) - place(other));
+}
+
+/**
  * The name of the still for the address: the front page's, or that of the scenario that it names or links to.
  * @param {string[]} names @returns {Promise<string | undefined>}
  */
@@ -100,13 +114,14 @@ async function stillName(names) {
   const fragment = location.hash.slice(1);
   // The same question as in `is_front_page` (src/app/actions/shell/visit.rs).
   if (fragment === "") return isEmbedded ? undefined : "front";
-  if (!/^\d/.test(fragment)) return names.find((name) => name === fragment && name.includes("/"));
-  // A link is a digit, and base64url of a checksum and a compressed run (crates/run/src/stored/link/codec.rs).
-  const bytes = Uint8Array.from(atob(fragment.slice(1).replaceAll("-", "+").replaceAll("_", "/")), (letter) => letter.charCodeAt(0));
-  const unpacked = new Blob([bytes.slice(CHECKSUM_BYTES)]).stream().pipeThrough(new DecompressionStream("deflate-raw"));
-  // The scenario's name is near the beginning, after its length.
-  const beginning = new TextDecoder().decode((await unpacked.getReader().read()).value);
-  return names.find((name) => name.includes("/") && beginning.includes(String.fromCharCode(name.length) + name));
+  const scenarios = names.filter((name) => name.includes("/"));
+  return /^\d/.test(fragment) ? (await namesIn(fragment, scenarios))[0] : scenarios.find((name) => name === fragment);
+}
+
+/** The protocol that the address seems to ask for. After a wrong guess, the program waits for all of them. @param {string[]} names */
+async function guessProtocol(names) {
+  const run = location.hash.slice(1).split("?moves=").pop() ?? "";
+  return /^\d/.test(run) ? (await namesIn(run, names).catch(() => []))[0] : run.split("/")[0];
 }
 
 /** Shows a still of the first figure (tools/xtask/site/figures.mjs) where the program will draw it. */
@@ -185,9 +200,12 @@ async function download(url, report) {
   return response;
 }
 
-/** Compiles the program while it downloads, unless the server's content type forbids that. */
-async function compile() {
-  const response = await download(at("wasm"), showProgress);
+/**
+ * Compiles a module while it downloads, unless the server's content type forbids that.
+ * @param {URL} url @param {(bytes: number) => void} report
+ */
+async function compile(url, report) {
+  const response = await download(url, report);
   if (response.headers.get("content-type") === "application/wasm") return WebAssembly.compileStreaming(response);
   return WebAssembly.compile(await response.arrayBuffer());
 }
@@ -198,6 +216,37 @@ async function loadScenarios() {
   document.body.append(Object.assign(document.createElement("script"), { type: "text/plain", id: "scenario-texts", textContent }));
 }
 
+/** Reports that the program has not started. @param {unknown} error @returns {never} */
+function failToStart(error) {
+  const arrived = [WebAssembly.CompileError, WebAssembly.LinkError, WebAssembly.RuntimeError].some((kind) => error instanceof kind);
+  fail(arrived ? "unusable" : "program", error);
+  throw error; // The console keeps the stack.
+}
+
+/**
+ * Downloads the part of the address's protocol, and lets the program load the others (src/app/browser/parts.rs).
+ * @returns {Promise<typeof import("./parts.js")>}
+ */
+async function offerParts() {
+  document.documentElement.dataset.loading = "";
+  /** @type {typeof import("./parts.js")} */
+  const parts = await import(at("parts").href);
+  /** @type {import("./parts.js").Compile} */
+  const compilePart = (file, report) => compile(new URL(file, at("parts")), report);
+  const ofProtocol = parts.partsOf(await guessProtocol(parts.PROTOCOLS));
+  await parts.download(ofProtocol, compilePart);
+  /** @param {"protocol" | "rest" | "encoder"} what */
+  const load = async (what) => {
+    if (what === "protocol") return parts.load(ofProtocol, compilePart).catch(failToStart);
+    const texts = await parts.load(what === "rest" ? parts.REST : parts.ENCODER, compilePart);
+    // Any earlier, the browser would download the parts twice.
+    if (what === "rest") void keepOffline();
+    return texts;
+  };
+  Object.assign(loader ?? {}, { downloads: { load, percent: parts.percent } });
+  return parts;
+}
+
 async function load() {
   const scenarios = loadScenarios().catch((error) => {
     fail("scenarios", error);
@@ -205,8 +254,11 @@ async function load() {
   });
   // Drawings measure each text once, so the typeface must be there first. If it fails, the system's font serves.
   const typeface = document.fonts.load('1em "Inter Latin"').catch(() => {});
-  const [program, module] = await Promise.all([import(at("js").href), compile(), scenarios, typeface]);
-  await program.default({ module_or_path: module });
+  const offered = loader?.dataset.parts ? offerParts() : undefined;
+  const [program, module, parts] = await Promise.all([import(at("js").href), compile(at("wasm"), showProgress), offered, scenarios, typeface]);
+  const exports = await program.default({ module_or_path: module });
+  if (parts) parts.connect(exports);
+  else await keepOffline();
 }
 
 /** Has the browser keep the page for visits without a network. */
@@ -226,9 +278,5 @@ if (typeof WebAssembly === "undefined") {
 } else {
   advanced();
   showStill().catch(() => {}); // The page starts without it, too.
-  load().then(keepOffline, (error) => {
-    const arrived = [WebAssembly.CompileError, WebAssembly.LinkError, WebAssembly.RuntimeError].some((kind) => error instanceof kind);
-    fail(arrived ? "unusable" : "program", error);
-    throw error; // The console keeps the stack.
-  });
+  load().catch(failToStart);
 }

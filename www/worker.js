@@ -1,10 +1,10 @@
 // A web worker that runs a second copy of the page's program, for work that would block the page. Its address says where
-// the program and the scenarios are.
+// the program, its parts and the scenarios are.
 
 import { canSuspend, suspendable } from "./suspension.js";
 
 const address = new URL(import.meta.url);
-/** @param {"js" | "wasm" | "scenarios"} name */
+/** @param {"js" | "wasm" | "scenarios" | "parts"} name */
 const at = (name) => new URL(address.searchParams.get(name) ?? "", address);
 
 /** Says that a file has not loaded, as when the site has been updated since the tab was opened. @param {unknown} error @returns {never} */
@@ -17,6 +17,12 @@ async function start() {
   const [loaded, scenarios] = await Promise.all([import(at("js").href), texts]);
   const exports = await loaded.default({ module_or_path: at("wasm") });
   loaded.shelve(scenarios);
+  if (address.searchParams.has("parts")) {
+    /** @type {typeof import("./parts.js")} */
+    const parts = await import(at("parts").href);
+    parts.connect(exports);
+    loaded.shelve(await parts.load(parts.REST, async (file) => WebAssembly.compile(await (await fetch(new URL(file, address))).arrayBuffer())));
+  }
   return { loaded, exports };
 }
 const program = start().catch(missing);

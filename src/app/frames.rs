@@ -7,7 +7,7 @@ use super::actions::lessons::{lesson, notes, own_notes};
 use super::actions::playing::by_hand;
 use super::actions::searches::{break_rule, hunt, retest, told_find};
 use super::actions::shell::link;
-use super::browser;
+use super::browser::{self, parts};
 use super::handle::App;
 use super::state::State;
 use super::state::analysis::comparison::name_of_number;
@@ -15,6 +15,7 @@ use super::state::lessons::lesson::StepEnd;
 use super::state::playing::describe;
 use super::state::searches::progress;
 use super::state::shell::ui::{Detail, Dialog};
+use netsplit_parts::later;
 
 /// A frame that comes after so many milliseconds is late.
 const LATE: f64 = 25.0;
@@ -56,18 +57,18 @@ impl Frames {
             app.address().borrow_mut().hide_run();
             app.notify();
         }
-        break_rule::go_on(app);
-        hunt::go_on(app);
-        told_find::go_on(app);
-        program::go_on(app);
+        later!(|app: &App| { follow_searches(app) });
         notes::load(app);
-        let Some(mut state) = app.borrow_mut() else { return };
-        let executed = state.hear_program();
+        let Some(mut guard) = app.borrow_mut() else { return };
+        let state = &mut *guard;
+        let executed = later!(|state: &mut State| -> bool { state.hear_program() }) == Some(true);
         if state.theory.is_some() {
             let faded = state.ui.fade(begun);
-            let news = play_theory(app, &mut state, time, wall);
-            drop(state);
-            return if news || faded || executed {
+            let news = later!(|app: &App, state: &mut State, time: f64, wall: f64| -> bool {
+                play_theory(app, state, time, wall)
+            });
+            drop(guard);
+            return if news == Some(true) || faded || executed {
                 app.notify()
             };
         }
@@ -77,9 +78,7 @@ impl Frames {
         let moved = state.run.play(wall, || browser::now() - begun > budget);
         let stopped = was_playing && !state.run.playing();
         let has_met_note = was_moving != state.run.moving();
-        let had_failed = state.exercise_runner.failure().is_some();
-        let has_exercise_news = state.open_lab.listen() | state.exercise_runner.listen();
-        let has_failed = !had_failed && state.exercise_runner.has_failed(&state.editor.text);
+        let exercise = later!(|state: &mut State| -> ExerciseNews { hear_exercise(state) }).unwrap_or_default();
         state.sync();
         if stopped && state.run.alarm().is_some() && state.lesson.is_none() {
             // The inspector would take the room of the story.
@@ -96,18 +95,15 @@ impl Frames {
         let pursued = state.run.pursue(|| browser::now() - begun > BUDGET);
         state.tell_break(begun);
         let has_milestones = state.offers_milestones() && state.run.find_milestones(|| browser::now() - begun > BUDGET);
-        state.hunt.has_unseen_end &= !progress::shows_hunt(&state);
-        let State { run, consistency, verdict, why_state, hunt, editor, .. } = &mut *state;
-        let hunted = hunt.listen(begun) | has_exercise_news;
-        let due_script = editor.is_due(begun);
-        let learned = why_state.frame(run, || browser::now() - begun > BUDGET);
-        let mut stage = app.stage().borrow_mut();
-        if let Some(lit) = why_state.found().filter(|_| learned) {
-            stage.bring(lit, run.session());
-        }
+        let tools = later!(|app: &App, state: &mut State, begun: f64| -> ToolNews { hear_tools(app, state, begun) });
+        let ToolNews { hunted, learned, is_script_due } = tools.unwrap_or_default();
+        let State { run, consistency, verdict, .. } = state;
         let has_history_news = consistency.frame(run, begun);
         let judged = has_history_news | verdict.frame(run, consistency, has_history_news);
-        let news = state.notice_failure(judged) | judged | learned | executed | has_milestones | has_met_note;
+        let has_story =
+            later!(|state: &mut State, judged: bool| -> bool { state.notice_failure(judged) }) == Some(true);
+        let news = has_story | judged | learned | executed | has_milestones | has_met_note;
+        let mut stage = app.stage().borrow_mut();
         if news || moved {
             stage.stale();
         }
@@ -115,41 +111,54 @@ impl Frames {
             app.address().borrow_mut().stale();
         }
         if pursued {
-            stage.follow(&state);
+            stage.follow(state);
         }
-        stage.watch(&mut state);
-        stage.frame(&state, time);
-        drop((stage, state));
+        stage.watch(state);
+        stage.frame(state, time);
+        drop((stage, guard));
+        let (frames, has_failed) = (&mut *self, exercise.has_failed);
+        later!(|frames: &mut Frames, step_end: Option<StepEnd>, is_script_due: bool, has_failed: bool| {
+            frames.act_on(step_end, is_script_due, has_failed);
+        });
+        by_hand::fit_inboxes(&self.app);
+        self.pace_panels(wall);
+        // The panels show how much of the rest has arrived, too.
+        let is_loading = !parts::has_tools() && !self.app.state().ui.has_download_failed;
+        self.breathed = (moved || is_loading) && self.app.since_notified() > self.breath;
+        let app = &self.app;
+        let measured = later!(|app: &App| -> bool { measure(app) }) == Some(true);
+        let has_tool_news = measured || hunted || exercise.has_news || step_end.is_some();
+        if stopped || faded || self.breathed || news || pursued || has_tool_news {
+            app.notify();
+        }
+        let due = app.address().borrow().due(time);
+        if due {
+            link::save(app);
+            app.address().borrow_mut().written(time);
+        }
+    }
+
+    /// Does what a frame has made due in lessons, the editor and stories. It needs the state not to be borrowed.
+    fn act_on(&mut self, step_end: Option<StepEnd>, is_script_due: bool, has_exercise_failed: bool) {
+        let app = &self.app;
         match step_end {
-            Some(StepEnd::Passed) => lesson::settle(&self.app),
-            Some(StepEnd::WithoutAction) => lesson::skip(&self.app),
+            Some(StepEnd::Passed) => lesson::settle(app),
+            Some(StepEnd::WithoutAction) => lesson::skip(app),
             None => {}
         }
-        if due_script {
-            script::rerun(&self.app);
+        if is_script_due {
+            script::rerun(app);
         }
-        if has_failed {
-            script::show_failure(&self.app);
+        if has_exercise_failed {
+            script::show_failure(app);
         }
-        self.persistence.frame(&self.app);
-        if !self.has_arrived && !self.app.address().borrow().is_unanswered() {
+        self.persistence.frame(app);
+        if !self.has_arrived && !app.address().borrow().is_unanswered() {
             self.has_arrived = true;
-            own_notes::reopen_form(&self.app);
+            own_notes::reopen_form(app);
         }
-        story::frame(&self.app);
-        by_hand::fit_inboxes(&self.app);
-        retest::go_on(&self.app);
-        self.pace_panels(wall);
-        self.breathed = moved && self.app.since_notified() > self.breath;
-        let measured = measure(&self.app);
-        if stopped || faded || self.breathed || news || measured || pursued || hunted || step_end.is_some() {
-            self.app.notify();
-        }
-        let due = self.app.address().borrow().due(time);
-        if due {
-            link::save(&self.app);
-            self.app.address().borrow_mut().written(time);
-        }
+        story::frame(app);
+        retest::go_on(app);
     }
 
     /// Panels of a large run take a while to render: then they look less often, so that most frames are on time.
@@ -159,6 +168,47 @@ impl Frames {
             self.breath = (self.breath * factor).clamp(*BREATH.start(), *BREATH.end());
         }
     }
+}
+
+fn follow_searches(app: &App) {
+    break_rule::go_on(app);
+    hunt::go_on(app);
+    told_find::go_on(app);
+    program::go_on(app);
+}
+
+#[derive(Default)]
+struct ExerciseNews {
+    has_news: bool,
+    /// Whether the check of the code has failed in this frame.
+    has_failed: bool,
+}
+
+fn hear_exercise(state: &mut State) -> ExerciseNews {
+    let had_failed = state.exercise_runner.failure().is_some();
+    let has_news = state.open_lab.listen() | state.exercise_runner.listen();
+    ExerciseNews { has_news, has_failed: !had_failed && state.exercise_runner.has_failed(&state.editor.text) }
+}
+
+#[derive(Default)]
+struct ToolNews {
+    /// Whether the hunt has something new to show.
+    hunted: bool,
+    /// The same for the open question or story.
+    learned: bool,
+    is_script_due: bool,
+}
+
+fn hear_tools(app: &App, state: &mut State, begun: f64) -> ToolNews {
+    state.hunt.has_unseen_end &= !progress::shows_hunt(state);
+    let State { run, why_state, hunt, editor, .. } = state;
+    let hunted = hunt.listen(begun);
+    let is_script_due = editor.is_due(begun);
+    let learned = why_state.frame(run, || browser::now() - begun > BUDGET);
+    if let Some(lit) = why_state.found().filter(|_| learned) {
+        app.stage().borrow_mut().bring(lit, run.session());
+    }
+    ToolNews { hunted, learned, is_script_due }
 }
 
 /// A frame of a page of theory; true if panels should look again.

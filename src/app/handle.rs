@@ -14,6 +14,19 @@ use std::cell::{Cell, Ref, RefCell, RefMut};
 use std::rc::Rc;
 use yew::Callback;
 
+/// Does an action whose code is among the tools: at once, or else when they have arrived. It is written as for
+/// [`later!`](netsplit_parts::later), and its first parameter is the app.
+macro_rules! with_tools {
+    (|$app:ident $(, $name:ident: $kind:ty)*| $body:expr) => {
+        $app.once_loaded(move |$app| {
+            netsplit_parts::later!(|$app: &$crate::app::handle::App $(, $name: $kind)*| { $body });
+        })
+    };
+}
+pub(crate) use with_tools;
+
+type Action = Box<dyn FnOnce(&App)>;
+
 struct Inner {
     state: RefCell<State>,
     stage: RefCell<Stage>,
@@ -21,6 +34,8 @@ struct Inner {
     address: RefCell<AddressBar>,
     /// The runs that changes have replaced, the latest last.
     earlier: RefCell<Vec<ReplacedRun>>,
+    /// The latest thing that somebody has asked for before the tools have arrived.
+    waiting: RefCell<Option<Action>>,
     revision: Cell<u32>,
     notified_at: Cell<f64>,
     listener: RefCell<Option<Callback<u32>>>,
@@ -48,6 +63,7 @@ impl App {
             metrics: RefCell::default(),
             address: RefCell::new(AddressBar::default()),
             earlier: RefCell::default(),
+            waiting: RefCell::default(),
             revision: Cell::new(0),
             notified_at: Cell::new(0.0),
             listener: RefCell::new(None),
@@ -137,6 +153,23 @@ impl App {
         if let Some(listener) = listener {
             listener.emit(self.inner.revision.get());
         }
+    }
+
+    /// Does something at once if the tools have arrived, and else keeps it in place of what was waiting for them.
+    pub fn once_loaded(&self, action: impl FnOnce(&App) + 'static) {
+        if browser::parts::has_tools() {
+            return action(self);
+        }
+        self.inner.waiting.replace(Some(Box::new(action)));
+        self.notify();
+    }
+    /// Whether something waits for the tools.
+    pub fn is_waiting(&self) -> bool {
+        self.inner.waiting.borrow().is_some()
+    }
+    /// Takes that, to do it or to drop it.
+    pub fn take_waiting(&self) -> Option<Action> {
+        self.inner.waiting.take().inspect(|_| self.notify())
     }
 
     /// Goes on with the result of `loading`, unless the caller has dropped what this returns by then.

@@ -13,13 +13,15 @@ pub(crate) mod stage;
 mod state;
 
 use actions::labs::work;
+use actions::playing::run;
 use actions::shell::{keyboard, link, view, visit};
 use browser::panic_report;
+use browser::parts::{self, Download};
 use frames::Frames;
 use handle::App;
 use state::editor::codemirror;
 use state::shell::ui::Ui;
-use state::shell::{address, history_entry, settings};
+use state::shell::{history_entry, settings};
 
 /// Starts the page in the element with the id `app`.
 pub fn start() {
@@ -29,7 +31,15 @@ pub fn start() {
     panic_report::watch();
     crate::canvas::measure_texts();
     visit::load_scenarios();
-    open();
+    if !parts::is_split() {
+        return open();
+    }
+    wasm_bindgen_futures::spawn_local(async {
+        // Otherwise www/boot.js says what has failed.
+        if parts::load(Download::Protocol).await {
+            open();
+        }
+    });
 }
 
 /// Shows the page.
@@ -48,13 +58,14 @@ fn open() {
     }
     view::title(&app);
     visit::open_address(&app);
-    actions::lessons::course::resume(&app);
+    if parts::has_tools() {
+        actions::lessons::course::resume(&app);
+    } else {
+        actions::shell::parts::load_rest(&app);
+    }
     // Nobody has seen the first run, and it is not the one that the address asks for.
     app.address().borrow_mut().hide_run();
-    if address::is_embedded() && !app.address().borrow().is_unanswered() {
-        // Whoever reads the page around it sees the run play. Browsers give no frames to what is out of sight.
-        app.change(|state| state.run.set_playing(!browser::wants_calm()));
-    }
+    run::play_if_embedded(&app);
     while let Some(child) = root.first_child() {
         if root.remove_child(&child).is_err() {
             break;

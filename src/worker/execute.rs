@@ -6,6 +6,7 @@ use super::error::WorkerError;
 use super::news::{News, Pace, outcome, tell};
 use super::test_outcome::TestOutcome;
 use js_sys::{Date, Function, JsString};
+use netsplit_parts::export;
 use netsplit_program::javascript::is_current_runtime;
 use netsplit_program::{Digest, EventCode, Outputs, Tracer, add_runtime};
 use netsplit_run::{Cursor, Progress, Recorded, Scenario, Session, Tree, Unplayable, open_unhashed, program};
@@ -104,21 +105,23 @@ thread_local! {
 /// `WorkerError` as JSON.
 #[wasm_bindgen]
 pub fn receive_program(engine: EngineModule, runtime: Option<Vec<u8>>, wasm: Vec<u8>) -> Option<String> {
-    connect(engine);
-    program::forget(); // So does the page, when somebody has edited the program before.
-    let error = if runtime.is_some_and(|runtime| !is_current_runtime(&runtime) || add_runtime(&runtime).is_err()) {
-        WorkerError::NoRuntime
-    } else {
-        WorkerError::Refused(program::add_program(wasm.into()).err()?)
-    };
-    serde_json::to_string(&error).ok()
+    export!(|engine: EngineModule, runtime: Option<Vec<u8>>, wasm: Vec<u8>| -> Option<String> {
+        connect(engine);
+        program::forget(); // So does the page, when somebody has edited the program before.
+        let error = if runtime.is_some_and(|runtime| !is_current_runtime(&runtime) || add_runtime(&runtime).is_err()) {
+            WorkerError::NoRuntime
+        } else {
+            WorkerError::Refused(program::add_program(wasm.into()).err()?)
+        };
+        serde_json::to_string(&error).ok()
+    })
 }
 
 /// Takes an [`Order`], written as JSON, in place of the one before. The [`outcome`] is an error if it is none, or if one of its
 /// runs cannot be played.
 #[wasm_bindgen]
 pub fn take_order(order: JsString) -> JsValue {
-    outcome(begin(&String::from(order)))
+    export!(|order: JsString| -> JsValue { outcome(begin(&String::from(order))) })
 }
 
 fn begin(order: &str) -> Result<(), JsError> {
@@ -144,7 +147,11 @@ fn begin(order: &str) -> Result<(), JsError> {
 /// Works on the order for a moment, and says [`ExecutionNews`]. True if there is more to do.
 #[wasm_bindgen]
 pub fn execute(say: Function) -> bool {
-    let Some(mut execution) = CURRENT.take() else { return trace(&say) };
+    export!(|say: Function| -> bool { execute_slice(&say) })
+}
+
+fn execute_slice(say: &Function) -> bool {
+    let Some(mut execution) = CURRENT.take() else { return trace(say) };
     let end = Date::now() + SLICE;
     while let Some((session, to)) = execution.runs.last_mut().filter(|_| Date::now() < end) {
         let goes_on = step_towards(&mut **session, *to);
@@ -174,7 +181,7 @@ pub fn execute(say: Function) -> bool {
         CURRENT.set(Some(execution));
     }
     let news = ExecutionNews::Executed { order, outputs: program::take_fresh(), reached, of, outcome, is_done };
-    tell(&say, &News::Execution(news));
+    tell(say, &News::Execution(news));
     true
 }
 

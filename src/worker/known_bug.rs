@@ -1,8 +1,8 @@
 //! Searches for a run that fails because a rule is switched off.
 
-use super::find::notes_of;
 use super::news::{News, tell};
 use js_sys::Function;
+use netsplit_analysis::why::notes_of_find;
 use netsplit_run::{catalogue, link};
 use netsplit_search::hunt::{BugReport, hunt_bug};
 use wasm_bindgen::JsError;
@@ -13,7 +13,7 @@ pub(super) fn search(protocol: &str, bug: &str, say: &Function) -> Result<(), Js
     Ok(hunt_bug(about, bug, &mut |report| {
         tell(say, &News::Bug(report.clone()));
         if let BugReport::Found { link, .. } = report {
-            tell(say, &News::Notes(link::decode(&link).ok().and_then(|link| notes_of(&link.scenario, None))));
+            tell(say, &News::Notes(link::decode(&link).ok().and_then(|link| notes_of_find(&link.scenario, None))));
         }
     })?)
 }

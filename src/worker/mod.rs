@@ -20,7 +20,7 @@ pub use engine::wait_with;
 pub(crate) use error::WorkerError;
 pub(crate) use execute::{ExecutionNews, Goal, Order};
 pub(crate) use explain::{ExplainNews, ExplainTask, explain_link};
-pub(crate) use find::{ChangeNews, notes_without_find};
+pub(crate) use find::ChangeNews;
 pub(crate) use grade::{BatchResult, GradeTask, Graded};
 pub(crate) use news::News;
 pub(crate) use retest::{RetestAnswer, RetestNews, RetestStage, RetestTask, RetestVerdict};
@@ -29,6 +29,7 @@ pub(crate) use task::Task;
 pub(crate) use test_outcome::TestOutcome;
 
 use js_sys::{Function, JsString};
+use netsplit_parts::export;
 use netsplit_run::gallery;
 use wasm_bindgen::prelude::*;
 
@@ -41,6 +42,8 @@ pub fn shelve(scenarios: String) {
 /// Does a `Task`, written as JSON; `say` hears its `News`, as JSON too. This export can be suspended.
 #[wasm_bindgen]
 pub fn take_task(task: JsString, say: Function) -> JsValue {
-    let task = serde_json::from_str::<Task>(&String::from(task)).map_err(JsError::from);
-    news::outcome(task.and_then(|task| task.run(&say)))
+    export!(|task: JsString, say: Function| -> JsValue {
+        let task = serde_json::from_str::<Task>(&String::from(task)).map_err(JsError::from);
+        news::outcome(task.and_then(|task| task.run(&say)))
+    })
 }

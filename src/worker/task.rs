@@ -4,6 +4,7 @@ use super::news::{News, tell};
 use super::{ExplainNews, ExplainTask, GradeTask, Limits, RetestTask};
 use super::{explain_link, explore, find, grade, hunt, known_bug, retest};
 use js_sys::Function;
+use netsplit_analysis::why::notes_of_find;
 use netsplit_program::Digest;
 use netsplit_run::program::named;
 use netsplit_run::{JUDGED_WITHIN, OpNow, Scenario, catalogue, file, verdicts};
@@ -102,7 +103,7 @@ impl Task {
             Task::SearchChange { original, changed, part, of, percent } => {
                 find::search_change(&original, &changed, (part, of), percent, say)?;
             }
-            Task::WriteNotes { find, original } => tell(say, &News::Notes(find::notes_of(&find, original.as_deref()))),
+            Task::WriteNotes { find, original } => tell(say, &News::Notes(notes_of_find(&find, original.as_deref()))),
             Task::Explain(task) => {
                 if let Some(story) = explain_link(&task, &mut |news| tell(say, &News::Explain(news))) {
                     tell(say, &News::Explain(ExplainNews::Explained(Box::new(story))));

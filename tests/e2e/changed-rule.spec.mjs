@@ -16,7 +16,7 @@ async function edit(page, script, from, to) {
   await setCode(page, script.replace(from, to));
 }
 
-test("a changed rule of Raft is told as an unsafe run, whose link leads back to the edit", async () => {
+test("a changed rule of Raft is told as an unsafe run, whose short link leads back to the edit", async () => {
   const { page, errors } = await open("#raft/intro", CALM);
   await click(page, "change-rule");
   await editor(page).waitFor();
@@ -24,8 +24,12 @@ test("a changed rule of Raft is told as an unsafe run, whose link leads back to 
   await edit(page, script, "disk votedFor", "memory votedFor");
   await page.keyboard.press("Control+Enter");
   await page.locator('[data-note="1"]').waitFor();
+  const notes = () => page.locator(".guide .note .guide-text").allTextContents();
+  const told = await notes();
+  await becomes(() => page.url(), (link) => link.includes("?moves=4") && link.length <= 1500);
   await page.reload();
 
+  await becomes(notes, told);
   await becomes(() => page.locator(".guide h2").innerText(), /^Unsafe: n\d acts as leader in term/);
   await becomes(() => page.locator(".guide-words > .edits :is(del, ins)").allInnerTexts(), ["disk votedFor = none", "memory votedFor = none"]);
   assert.equal(await page.locator(".chip.ok").count(), 0);

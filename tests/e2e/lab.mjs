@@ -57,9 +57,9 @@ export const WITHOUT_JSPI = [
   },
 ];
 
-/** Resolves when the app has taken the place of the words that index.html holds, and has fetched what the address names, notes too. */
+/** Resolves when the app has taken the place of the words that index.html holds, and has all its parts and what the address names. */
 export async function started(page) {
-  await page.waitForFunction(() => document.querySelector("#app > *") && !document.querySelector('#boot, [data-no-run="loading"], [data-notes="0"]'));
+  await page.waitForFunction(() => document.querySelector("#app > *") && !document.querySelector('#boot, :root[data-loading], [data-no-run="loading"], [data-notes="0"]'));
 }
 
 /** Runs in the page. What the visitor has chosen since then stays. */

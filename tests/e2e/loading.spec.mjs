@@ -10,7 +10,7 @@ import { launch } from "./browser.mjs";
 import { DIST, RELEASE, becomes, openPage, started } from "./lab.mjs";
 import { serve } from "./server.mjs";
 
-const WASM = /\.wasm$/;
+const WASM = /_bg\.wasm$/;
 const FILES = { "the program": WASM, "the program's script": /-[0-9a-f]+\.js$/, "the scenarios": /scenarios-[^/]*\.txt$/ };
 const LINK = "#paxos/calm";
 

@@ -17,7 +17,9 @@ const WHOLE_PROGRAM = "whole.wasm";
 function useOpenersProgram() {
   const compiled = window.opener?.compiled;
   if (!compiled) return;
-  WebAssembly.compileStreaming = async () => compiled;
+  const { compileStreaming } = WebAssembly;
+  // The later parts of a released page are compiled as usual.
+  WebAssembly.compileStreaming = async (response) => (response.url.includes("/parts/") ? compileStreaming(response) : compiled);
   // Not a subclass, because some tests change `Worker.prototype`.
   window.Worker = new Proxy(Worker, {
     construct(Original, args) {

@@ -10,6 +10,7 @@ mod release_a5d4e88;
 mod release_cc23103b;
 mod release_d882ccc5;
 mod release_f0f58da2;
+mod scripts;
 
 #[test]
 fn the_links_of_98cb9a3_open() {

@@ -9,8 +9,10 @@ use crate::tolerance::early_timeouts::planned_faults;
 use netsplit_run::{Capabilities, Session, faults, program};
 use netsplit_sim::trace::{Fate, FaultRow, MessageRow, What};
 use netsplit_sim::{Bilingual, EventId, InterventionKind, MsgId, MsgName, NodeId, told};
+use netsplit_text::CollectSet;
+use netsplit_text::SharedSort;
 use serde_json::Value;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 /// The fields that only number a program's messages.
 pub const NUMBERING_FIELDS: [&str; 2] = ["msg_id", "in_reply_to"];
@@ -128,11 +130,11 @@ fn other_hit(
     }
     // What a node loses depends on how far it has come. Inputs that only the new code has do not count.
     let node = *fault.aim.nodes.first()?;
-    let known = BTreeSet::from_iter(old.inputs(node, 0..old.run.trace().len()));
+    let known = old.inputs(node, 0..old.run.trace().len()).collect_set();
     let (mut before, mut after) = (old.inputs(node, 0..fault.event.0), new.inputs(node, 0..twin.event.0));
     after.retain(|input| known.contains(input));
-    before.sort_unstable();
-    after.sort_unstable();
+    before.shared_sort();
+    after.shared_sort();
     let name = &old.run.names()[node.index()];
     (before != after).then(|| told!("hits {name} after other events", "命中 {name} 时，它经历的事件已经不同"))
 }

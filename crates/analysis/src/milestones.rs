@@ -10,6 +10,7 @@ use netsplit_run::verdicts::{as_judged, judge_by};
 use netsplit_run::{Cursor, Expectation, Session};
 use netsplit_sim::trace::FaultRow;
 use netsplit_sim::{Bilingual, EventId, InterventionKind, NodeId, Time, told};
+use netsplit_text::SharedSort;
 
 /// Of more groups of faults, the first ones and the last are marked.
 const MOST_FAULTS: usize = 4;
@@ -62,7 +63,7 @@ pub fn milestones(session: &mut dyn Session) -> Vec<Milestone> {
         None => all.extend(anomaly(session)),
     }
     // At one moment, a failure says most.
-    all.sort_by_key(|it| (it.at, it.kind != MilestoneKind::Failure));
+    all.shared_sort_by_key(|it| (it.at, it.kind != MilestoneKind::Failure));
     all.dedup_by_key(|it| it.at);
     all
 }
@@ -110,7 +111,7 @@ fn fault_label(session: &dyn Session, group: &[&FaultRow]) -> Bilingual {
     let main = group.iter().find(|it| it.kind.is_crash() || it.kind == Restart).unwrap_or(&group[group.len() - 1]);
     let alike: Vec<_> = group.iter().filter(|it| it.kind == main.kind).collect();
     let mut nodes: Vec<NodeId> = alike.iter().flat_map(|it| it.aim.nodes.iter().copied()).collect();
-    nodes.sort();
+    nodes.shared_sort();
     nodes.dedup();
     let (who, count) = (named(session, &nodes), alike.len());
     match main.kind {

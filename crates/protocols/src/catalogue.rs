@@ -3,7 +3,8 @@
 
 use netsplit_common::any::{self, AnyProtocol, Settings};
 use netsplit_common::start::{Given, Review, Reviewer, reviewer};
-use netsplit_common::{Cast, Listed, Words};
+use netsplit_common::{Cast, Listed, Words, once_loaded};
+use netsplit_parts::later;
 use netsplit_script::systems;
 use std::sync::OnceLock;
 
@@ -28,48 +29,66 @@ pub fn label(en: &'static str) -> Words {
     known.find(|label| label.en == en).copied().unwrap_or(Words { en, zh: en })
 }
 
+/// Whether a protocol can be played. Only the released page lacks the code of some at first.
+pub fn is_loaded(name: &str) -> bool {
+    let engine = if systems::find(name).is_some() { netsplit_script::script::ABOUT.name } else { name };
+    code(engine).is_some() || OWN.get().is_some_and(|own| own.iter().any(|protocol| protocol.about.name == name))
+}
+
 /// All settings of a compiled protocol of Netsplit, with their defaults. A script declares its own.
 pub fn usual_settings(name: &str) -> Option<Settings> {
-    let (_, usual) = PROTOCOLS.iter().zip(SETTINGS).find(|(protocol, _)| protocol.about.name == name)?;
-    Some(usual())
+    Some((code(name)?.usual_settings)())
 }
 
 /// Reviews a scenario's table of the start, with its settings. A protocol without a form has an empty one.
 pub fn review(name: &str, settings: Settings, given: &Given, cast: &Cast) -> Review {
-    if let Some(system) = systems::find(name) {
-        return system.review(settings.into(), given, cast);
+    if systems::find(name).is_some() || name == netsplit_script::script::ABOUT.name {
+        let review = later!(netsplit_script, |name: &str, settings: Settings, given: &Given, cast: &Cast| -> Review {
+            match systems::find(name) {
+                Some(system) => system.review(settings.into(), given, cast),
+                // A script has settings that its `Config` does not know.
+                None => netsplit_script::script::review(settings.into(), given, cast),
+            }
+        });
+        return review.unwrap_or_default();
     }
-    // A script has settings that its `Config` does not know.
-    if name == netsplit_script::script::ABOUT.name {
-        return netsplit_script::script::review(settings.into(), given, cast);
+    code(name)
+        .and_then(|code| code.reviewer)
+        .map_or_else(Review::default, |review| review(settings.into(), given, cast))
+}
+
+/// What a compiled protocol has beside its description. In the released page, it comes with the part of its family.
+struct Code {
+    protocol: &'static AnyProtocol,
+    usual_settings: fn() -> Settings,
+    reviewer: Option<Reviewer>,
+}
+
+impl Code {
+    fn of<L: Listed>(protocol: &'static AnyProtocol) -> Code {
+        Code { protocol, usual_settings: any::usual_settings::<L>, reviewer: reviewer::<L>() }
     }
-    match PROTOCOLS.iter().zip(REVIEWERS).find(|(protocol, _)| protocol.about.name == name) {
-        Some((_, Some(review))) => review(settings.into(), given, cast),
-        _ => Review::default(),
+}
+
+fn code(name: &str) -> Option<Code> {
+    match PROTOCOLS.iter().position(|protocol| protocol.about.name == name)? {
+        // The page begins with a run of the first protocol, so that is in its first part.
+        0 => Some(Code::of::<netsplit_raft::raft::Raft>(&netsplit_raft::raft::PROTOCOL)),
+        place => CODE[place](),
     }
 }
 
 macro_rules! catalogue {
     ($($family:ident :: $folder:ident :: $protocol:ident),+ $(,)?) => {
         /// The protocols that come with Netsplit, but for those that are scripts.
-        // Each function calls through the family's static. A copy of its pointers would compile the engine here again.
         pub static PROTOCOLS: &[AnyProtocol] = &[$({
-            use $family::$folder::PROTOCOL;
-            AnyProtocol {
-                about: PROTOCOL.about,
-                about_with: |settings| (PROTOCOL.about_with)(settings),
-                start: |outset| (PROTOCOL.start)(outset),
-                refuses: |settings| (PROTOCOL.refuses)(settings),
-                locals: match PROTOCOL.locals {
-                    Some(_) => Some(|outset| PROTOCOL.locals.expect("it was there at compile time")(outset)),
-                    None => None,
-                },
-            }
+            const NAME: &str = $family::$folder::PROTOCOL.about.name;
+            once_loaded!($family::$folder::PROTOCOL, code(NAME).map(|code| code.protocol))
         }),+];
 
-        static SETTINGS: &[fn() -> Settings] = &[$(any::usual_settings::<$family::$folder::$protocol>),+];
-
-        static REVIEWERS: &[Option<Reviewer>] = &[$(reviewer::<$family::$folder::$protocol>()),+];
+        static CODE: &[fn() -> Option<Code>] = &[$(|| {
+            later!($family, || -> Code { Code::of::<$family::$folder::$protocol>(&$family::$folder::PROTOCOL) })
+        }),+];
 
         static LABELS: &[&[Words]] = &[netsplit_common::LABELS, $(<$family::$folder::$protocol as Listed>::LABELS),+];
     };

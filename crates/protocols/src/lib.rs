@@ -23,8 +23,8 @@ pub use netsplit_clocks::{
 };
 pub use netsplit_common::{
     About, Bug, Bugs, Cast, Entry, Field, FieldKind, HashRing, Impossible, Invariant, LABELS, Liars, Line, Listed,
-    MakeSeat, Measure, OpForm, Part, Role, Words, about, any, impossible, lines, picture, register, scenario, shared,
-    words,
+    MakeSeat, Measure, OpForm, Part, Role, Words, about, any, impossible, lines, once_loaded, picture, register,
+    scenario, shared, words,
 };
 pub use netsplit_common::{
     Arrow, Arrows, Assumptions, FirstRequest, Narration, Narrator, Sandbox, TimerAction, start, told_line,

@@ -1,18 +1,24 @@
 //! The catalogue of protocols.
 
 use crate::problem::Problem;
-use netsplit_protocols::About;
+use netsplit_parts::later;
 use netsplit_protocols::any::AnyProtocol;
 use netsplit_protocols::catalogue::all;
 use netsplit_protocols::script::{self, Design, systems};
+use netsplit_protocols::{About, once_loaded};
 use netsplit_text::words::Misspelt;
 use serde_json::json;
 use std::sync::{Arc, LazyLock};
+
+pub use netsplit_protocols::catalogue::is_loaded;
 
 /// The protocol whose nodes run a scenario's own script.
 pub const SCRIPT: &str = "script";
 
 static ABOUT: LazyLock<Vec<&'static About>> = LazyLock::new(|| all().map(|one| one.about).collect());
+
+static PROGRAM: AnyProtocol =
+    once_loaded!(netsplit_program::PROTOCOL, later!(|| -> &'static AnyProtocol { &netsplit_program::PROTOCOL }));
 
 /// No protocol has this name.
 pub(crate) fn unknown(name: &str) -> Problem {
@@ -27,7 +33,7 @@ pub fn protocols() -> &'static [&'static About] {
 
 /// The protocol of that name, with its code. Programs are in no list, because they cannot run without somebody's file.
 pub(crate) fn find(name: &str) -> Option<&'static AnyProtocol> {
-    all().chain([&netsplit_program::PROTOCOL]).find(|one| one.about.name == name)
+    all().chain([&PROGRAM]).find(|one| one.about.name == name)
 }
 
 /// The protocol of that name.

@@ -6,10 +6,11 @@ use crate::model::Scenario;
 use crate::sandbox::{SANDBOX, sandbox_name, sandbox_of};
 use netsplit_protocols::About;
 use netsplit_text::words;
-use std::sync::OnceLock;
+use std::sync::Mutex;
 
 /// The scenarios that are not part of the program, by their full names.
-static SHELF: OnceLock<Vec<(&'static str, &'static str)>> = OnceLock::new();
+static SHELF: Mutex<Vec<(&'static str, &'static str)>> = Mutex::new(Vec::new());
+const NO_PANIC: &str = "nothing panics while it holds the shelf";
 
 /// The names of the short runs with one fault that introduce a protocol. It opens on its overview, if it has one.
 pub(crate) const INTROS: [&str; 2] = ["overview", "intro"];
@@ -17,18 +18,17 @@ pub(crate) const INTROS: [&str; 2] = ["overview", "intro"];
 /// What stands before each scenario in the text that [`shelve`] takes.
 const MARK: char = '\u{1e}';
 
-/// Brings the texts that are not part of the program: scenarios, and the pages of theory.
-/// Each begins with the character U+001E and its name on a line of its own. Only the first call counts.
+/// Adds texts that are not part of the program: scenarios, and the pages of theory.
+/// Each begins with the character U+001E and its name on a line of its own.
 pub fn shelve(texts: String) {
     let texts: &'static str = texts.leak();
-    SHELF.get_or_init(|| texts.split(MARK).filter_map(|text| text.split_once('\n')).collect());
+    SHELF.lock().expect(NO_PANIC).extend(texts.split(MARK).filter_map(|text| text.split_once('\n')));
 }
 
 /// The text of that full name, if it has been brought.
 pub fn shelved(protocol: &str, name: &str) -> &'static str {
     let is_it = |full: &str| full.split_once('/') == Some((protocol, name));
-    let found = SHELF.get().into_iter().flatten().find(|(full, _)| is_it(full));
-    found.map_or("", |(_, text)| text)
+    SHELF.lock().expect(NO_PANIC).iter().find(|(full, _)| is_it(full)).map_or("", |(_, text)| text)
 }
 
 /// A scenario of the gallery.
@@ -38,7 +38,7 @@ pub struct Entry {
     pub about: &'static About,
     /// Its name within the protocol's scenarios: `leader-crash`.
     pub name: &'static str,
-    /// The scenario file.
+    /// The scenario file. It is empty until it has been [brought](shelve).
     pub text: &'static str,
 }
 
@@ -55,7 +55,7 @@ impl Entry {
     }
 }
 
-/// All scenarios, in the order of showing; those that are yet to be brought are left out.
+/// All scenarios, in the order of showing.
 pub fn entries() -> impl Iterator<Item = Entry> {
     catalogue::protocols().iter().copied().flat_map(of)
 }
@@ -66,7 +66,7 @@ pub fn of(about: &'static About) -> impl Iterator<Item = Entry> {
         let text = if text.is_empty() { shelved(about.name, name) } else { text };
         Entry { about, name, text }
     };
-    about.scenarios.iter().map(entry).filter(|entry| !entry.text.is_empty())
+    about.scenarios.iter().map(entry)
 }
 
 /// The full name of the scenario that the page opens if its address names none. It has no faults, so that people can add theirs.
@@ -84,6 +84,11 @@ pub fn find(full_name: &str) -> Option<Scenario> {
     }
     let entry = entries().find(|entry| entry.about.name == protocol && entry.name == name)?;
     entry.scenario().ok()
+}
+
+/// Whether there is a scenario of that full name, be it brought or not.
+pub(crate) fn has(full_name: &str) -> bool {
+    entries().any(|entry| entry.full_name() == full_name || sandbox_name(entry.about.name) == full_name)
 }
 
 /// The full name that was probably meant by one that there is not.

@@ -1,6 +1,6 @@
 //! The notes of a run as data (`docs/notes.md`). A note is a lesson's step without a question.
 
-use super::edits::Edit;
+use super::edits::{Edit, undone};
 use crate::lesson::Step;
 use crate::model::Scenario;
 use netsplit_sim::EventId;
@@ -47,6 +47,23 @@ pub struct SearchResult {
     pub edits: Vec<Edit>,
     /// The events of the notes in which the change or the bug acts.
     pub acts_at: Vec<EventId>,
+    /// Whether the notes are as Netsplit has written them for the change. A link then leaves them out.
+    pub is_generated: bool,
+}
+
+impl SearchResult {
+    /// The script of a scenario without the edits. Nothing if there are none, or the script does not have them.
+    pub fn original_script(&self, scenario: &Scenario) -> Option<String> {
+        if self.edits.is_empty() { None } else { undone(scenario.script()?, &self.edits) }
+    }
+}
+
+impl<C> Notes<C> {
+    /// The run's scenario with its original script, if a link has left out the notes that tell the change.
+    pub fn original_to_tell(&self) -> Option<Scenario> {
+        let search = self.search.as_ref().filter(|search| search.is_generated && self.notes.is_empty())?;
+        Some(self.scenario.clone().with_script(&search.original_script(&self.scenario)?))
+    }
 }
 
 /// One sentence at an event of a run.

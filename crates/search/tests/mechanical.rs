@@ -2,7 +2,7 @@
 //! answer that `changes.tsv` has for it. `NETSPLIT_BLESS=1` rewrites the answers, and keeps the reasons. The notes of each find must
 //! pass the checks of `told_finds.rs`.
 
-use crate::told_finds::mistakes_in_notes;
+use crate::told_finds::{Mistake, mistakes_in_link, mistakes_in_notes};
 use netsplit_analysis::flaws::flaws;
 use netsplit_run::script::with_other_script;
 use netsplit_run::{Scenario, gallery, open_to_judge};
@@ -192,6 +192,10 @@ fn answer(Change { original, text, key }: &Change) -> (&'static str, String, Opt
     }
 }
 
+fn mistakes(find: &Scenario, original: &Scenario) -> Vec<Mistake> {
+    [mistakes_in_notes(find, original), mistakes_in_link(find, original)].concat()
+}
+
 /// The answer and the reason of each row, by its first four columns.
 fn table() -> BTreeMap<String, (String, String)> {
     let row = |line: &str| {
@@ -222,8 +226,8 @@ fn every_mechanical_change_gets_the_answer_of_the_table() {
             scope.spawn(|| {
                 while let Some(change) = next() {
                     let (answer, detail, find) = answer(change);
-                    let mistakes = find.map(|find| mistakes_in_notes(&find, &change.original)).unwrap_or_default();
-                    answers.lock().unwrap().insert(&change.key, (answer, detail, mistakes));
+                    let wrong = find.map(|find| mistakes(&find, &change.original)).unwrap_or_default();
+                    answers.lock().unwrap().insert(&change.key, (answer, detail, wrong));
                 }
             });
         }
@@ -256,7 +260,7 @@ fn the_finds_of_unsafe_changes_of_two_phase_commit_are_told_truly() {
     let is_quick = |change: &Change| change.original.name == TEXTBOOKS[0] && table[&change.key].0 == "unsafe";
     for change in sample(changes().into_iter().filter(is_quick)) {
         let (.., find) = answer(&change);
-        assert_eq!(mistakes_in_notes(&find.expect(&change.key), &change.original), [], "{}", change.key);
+        assert_eq!(mistakes(&find.expect(&change.key), &change.original), [], "{}", change.key);
     }
 }
 

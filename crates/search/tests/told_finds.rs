@@ -4,13 +4,13 @@
 //! that have a sentence for each rule, it checks all but those sentences.
 
 use netsplit_analysis::picture::Act;
-use netsplit_analysis::why::{Failure, Printer, ToldNote, ToldRun, tell_failure, variables_after};
+use netsplit_analysis::why::{Failure, Printer, ToldNote, ToldRun, notes_of_find, tell_failure, variables_after};
 use netsplit_run::script::with_other_script;
 use netsplit_run::state::tree;
-use netsplit_run::{OpNow, Recorded, Scenario, Session, file, gallery, open};
+use netsplit_run::{Link, OpNow, Recorded, Scenario, Session, View, file, gallery, link, open};
 use netsplit_sim::trace::{Fate, MessageRow, What};
 use netsplit_sim::{EventId, Intervention, InterventionKind, MsgId, NodeId, Target};
-use netsplit_teaching::lesson::notes;
+use netsplit_teaching::lesson::{OwnNotes, notes};
 use serde_json::Value;
 use std::ops::RangeInclusive;
 
@@ -44,6 +44,10 @@ pub enum Mistake {
     Subject(String),
     /// A note is cut off, has words without a meaning, or cannot be shown.
     Unreadable(String),
+    /// Its link has so many characters, which is too long for a chat.
+    LongLink(usize),
+    /// Its link opens with other notes.
+    OtherNotes,
 }
 
 /// The run up to its first violation, or else to its end.
@@ -61,6 +65,28 @@ fn told(find: &Scenario, original: &Scenario) -> ToldRun {
 
 pub fn mistakes_in_notes(find: &Scenario, original: &Scenario) -> Vec<Mistake> {
     mistakes(find, original, &told(find, original))
+}
+
+/// Shares a find as the page does, and opens the link.
+pub fn mistakes_in_link(find: &Scenario, original: &Scenario) -> Vec<Mistake> {
+    const SITE: &str = "https://somebody.github.io/netsplit/v/0.2.0/#";
+    let find = Scenario { name: original.name.clone(), ..find.clone() };
+    let (session, told) = (played(&find), notes_of_find(&find, Some(original)).unwrap());
+    let (cursor, hash, view, branches) = (session.cursor(), session.hash(), View::default(), Default::default());
+    let run = link::encode(&Link { scenario: find.clone(), interventions: Vec::new(), cursor, hash, view, branches });
+    let held = OwnNotes::for_link(&notes::read(&told, Some(&find)).unwrap());
+    let address = SITE.to_owned() + &link::lesson::with_moves(&link::lesson::encode(&held), &run.unwrap());
+
+    let (text, _) = link::lesson::decode(&address).unwrap().unwrap();
+    let opened = notes::read(&text, Some(&link::decode(&address).unwrap().scenario)).unwrap();
+    let mut all = Vec::new();
+    if address.len() > 1_500 {
+        all.push(Mistake::LongLink(address.len()));
+    }
+    if notes_of_find(&opened.scenario, opened.original_to_tell().as_ref()) != Some(told) {
+        all.push(Mistake::OtherNotes);
+    }
+    all
 }
 
 fn mistakes(find: &Scenario, original: &Scenario, told: &ToldRun) -> Vec<Mistake> {

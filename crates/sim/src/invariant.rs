@@ -8,6 +8,7 @@ use crate::intervention::Planned;
 use crate::process::Protocol;
 use crate::trace::Trace;
 use crate::world::World;
+use netsplit_text::SharedSort;
 use serde::Serialize;
 
 /// What a monitor looks at: the world right after an event.
@@ -128,7 +129,7 @@ impl Evidence {
     }
     /// Sorts evidence by event.
     pub fn sort(pieces: &mut [Evidence]) {
-        pieces.sort_by_key(|piece| piece.event);
+        pieces.shared_sort_by_key(|piece| piece.event);
     }
 }
 

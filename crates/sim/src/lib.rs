@@ -135,7 +135,7 @@ pub use intervention::{DEEDS, Intervention, InterventionKind, Moment, Planned, T
 pub use invariant::{Evidence, Monitor, Reported, Scene, Violation};
 pub use latency::Latency;
 pub use liar::Manner;
-pub use netsplit_text::{Localise, told};
+pub use netsplit_text::{Localise, SharedSort, told};
 pub use network::{Link, Network, Route, Timing};
 pub use observer::Observer;
 pub use process::{Choose, Cx, Effect, ErasedSerialize, Fixed, Input, Node, Process, Protocol, Seat};

@@ -79,3 +79,21 @@ fn the_notes_of_a_file_keep_their_moments_and_marks_when_they_become_own() {
     assert_eq!(Vec::from_iter(before.iter().map(Option::is_some)), [true, false, true]);
     assert_eq!(before, after);
 }
+
+#[test]
+fn a_link_leaves_generated_notes_out_until_somebody_changes_them() {
+    let session = sandbox(&[0]);
+    let read = |text: &str| read(text, Some(session.scenario())).unwrap();
+    let generated = read("title = 'Unsafe'\nsearch.generated = true\n[[note]]\nevent = 0\ntext = 'Ours.'");
+    let held = read(&OwnNotes::for_link(&generated));
+    assert_eq!((held.notes.len(), held.title), (0, generated.title.clone()));
+
+    let changes: [&dyn Fn(&mut OwnNotes); 2] =
+        [&|notes| notes.set_title("Mine"), &|notes| notes.write(&draft("Mine.", &*session), None, &[])];
+    for change in changes {
+        let mut notes = OwnNotes::of(&generated, &[]);
+        change(&mut notes);
+        let held = OwnNotes::for_link(&read(&notes.print()));
+        assert!(held.contains("Ours.") && held.contains("Mine"), "{held}");
+    }
+}

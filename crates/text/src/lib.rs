@@ -10,4 +10,4 @@ pub mod words;
 pub use bilingual::{Bilingual, Localise, Words, words};
 pub use escape::{Printed, line, lines, markup};
 pub use number::grouped;
-pub use sort::{CollectMap, SharedSort};
+pub use sort::{CollectMap, CollectSet, SharedSort};

@@ -1,10 +1,10 @@
 //! One sorting algorithm for all types.
 //!
 //! The standard library compiles its algorithm again for each type and each comparison, and once more for each iterator
-//! that is collected into a map. In the page, every copy adds to the download.
+//! that is collected into a map or a set. In the page, every copy adds to the download.
 
 use std::cmp::Ordering;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Stable sorts that share their code. They give the results of `sort`, `sort_by` and `sort_by_key`, but are slower and
 /// allocate, so they are not for hot loops over large data.
@@ -71,6 +71,18 @@ pub trait CollectMap<K: Ord, V>: IntoIterator<Item = (K, V)> + Sized {
 }
 
 impl<K: Ord, V, I: IntoIterator<Item = (K, V)>> CollectMap<K, V> for I {}
+
+/// Collects a set without a sort.
+pub trait CollectSet<T: Ord>: IntoIterator<Item = T> + Sized {
+    /// Inserts the items one by one.
+    fn collect_set(self) -> BTreeSet<T> {
+        let mut set = BTreeSet::new();
+        set.extend(self);
+        set
+    }
+}
+
+impl<T: Ord, I: IntoIterator<Item = T>> CollectSet<T> for I {}
 
 #[cfg(test)]
 mod tests {

@@ -10,6 +10,7 @@ use super::shell::{dialog, link, show, view};
 use crate::app::actions::lessons::practice;
 use crate::app::actions::shell::visit;
 use crate::app::handle::App;
+use crate::app::handle::with_tools;
 use crate::app::state::State;
 use crate::app::state::playing::run::SPEEDS;
 use crate::app::state::shell::command::Command;
@@ -17,6 +18,7 @@ use crate::app::state::shell::ui::{Detail, Dialog, Shelf, Text, Theme, Ui};
 use crate::locale::{Language, word};
 use netsplit_analysis::picture::has_replicas;
 use netsplit_draw::Axis;
+use netsplit_parts::later;
 use netsplit_protocols::picture::PictureKind;
 use netsplit_run::Selection;
 use netsplit_run::link::{Diagram, Middle};
@@ -30,17 +32,9 @@ impl Command {
         if self.needs_run() && app.address().borrow().is_unanswered() {
             return;
         }
-        if app.state().has_theory() && theory::command(app, self) {
+        let command = self;
+        if later!(|app: &App, command: Command| -> bool { command.run_in_theory_or_problem(app) }) == Some(true) {
             return;
-        }
-        if app.state().is_posed() && !self.is_of_practice() {
-            let is_answered = app.state().practice.as_ref().is_some_and(|practice| practice.is_closed());
-            return match is_answered {
-                true if self == Command::PlayPause => practice::replay(app),
-                true if self == Command::ByHand => practice::play_on(app),
-                true => app.remark(word::PLAY_ON_FIRST),
-                false => app.remark(word::HIDDEN_IN_PROBLEM),
-            };
         }
         if !self.keeps_answers_hidden() && app.state().hides_answers() {
             return app.remark(word::HIDDEN_IN_EXERCISE);
@@ -66,7 +60,6 @@ impl Command {
             | Command::Slower
             | Command::Faster => self.run_transport(app),
             Command::Notes => app.change(|state| state.ui.switch_notes()),
-            Command::WriteNote => own_notes::write(app),
             Command::Share => dialog::open(app, Dialog::Share),
             Command::NextMoment if app.state().run.has_notes() => notes::next(app),
             Command::NextMoment => {
@@ -89,12 +82,11 @@ impl Command {
                 if self == Command::CopyLink { link::copy(app) } else { link::copy_embed(app) }
             }
             Command::Present => show::present(app),
-            Command::Onward | Command::Backward => show::click(app, self == Command::Onward),
             Command::NewSeed => match getrandom::u32() {
                 Ok(seed) => interventions::restart_with(app, |scenario| scenario.seed = u64::from(seed)),
                 Err(_) => app.remark(word::NO_RANDOMNESS),
             },
-            Command::Again if app.state().lesson.is_some() => lesson::again(app),
+            Command::Again if app.state().lesson.is_some() => with_tools!(|app| lesson::again(app)),
             Command::Again => interventions::restart_with(app, |_| ()),
             Command::EditNetwork | Command::Gather if !app.state().run.capabilities().can_branch => {
                 app.remark(word::IS_LOG)
@@ -113,32 +105,30 @@ impl Command {
                     interventions::cut_off(app, &gathered)
                 }
             }
-            Command::NewScenario => builder::begin_new(app),
-            Command::EditScenario => builder::edit_at(app, &["protocol"]),
-            Command::PlanPartition => builder::plan_partition(app),
-            Command::SetLoss => builder::edit_at(app, &["network", "loss"]),
-            Command::SetLatency => builder::edit_at(app, &["network", "latency"]),
-            Command::SetSites => builder::edit_at(app, &["network", "sites"]),
-            Command::Find => find::open(app),
-            Command::RunUntil | Command::BackTo => {
-                find::open(app);
-                find::run_until(app, self == Command::BackTo);
-            }
-            Command::Break => break_rule::open(app),
-            Command::ChangeRule => change_rule::open(app),
-            Command::Hunt => hunt::open(app),
-            Command::Explore => hunt::explore(app),
-            Command::Write => script::open(app),
-            Command::RunProgram => program::open(app),
-            Command::FillEditor => script::fill_window(app),
             Command::Heal => interventions::intervene(app, Intervention::Heal),
-            Command::EditNetwork => {
-                let editing = app.state().run.editing;
-                edit::set_on(app, !editing);
-            }
-            Command::Compare => compare::turn(app),
-            Command::NextDifference => compare::step_difference(app, true),
-            Command::PreviousDifference => compare::step_difference(app, false),
+            Command::WriteNote
+            | Command::Onward
+            | Command::Backward
+            | Command::NewScenario
+            | Command::EditScenario
+            | Command::PlanPartition
+            | Command::SetLoss
+            | Command::SetLatency
+            | Command::SetSites
+            | Command::Find
+            | Command::RunUntil
+            | Command::BackTo
+            | Command::Break
+            | Command::ChangeRule
+            | Command::Hunt
+            | Command::Explore
+            | Command::Write
+            | Command::RunProgram
+            | Command::FillEditor
+            | Command::EditNetwork
+            | Command::Compare
+            | Command::NextDifference
+            | Command::PreviousDifference => with_tools!(|app, command: Command| command.run_tool(app)),
             Command::Clear => clear(app),
             Command::Theory => PAGES.first().into_iter().for_each(|page| visit::go_to(app, &Address::Theory(page))),
             Command::SaveRun if app.state().is_drawing() => {
@@ -188,11 +178,61 @@ impl Command {
             Command::Operations => arrange(app, |ui| ui.turn_diagram(Diagram::Operations)),
             Command::Replicas if !has_replicas(app.state().run.session()) => app.remark(word::NO_REPLICAS),
             Command::Replicas => arrange(app, |ui| ui.turn_diagram(Diagram::Replicas)),
-            Command::Cut if app.state().is_drawing() => drawing::turn_cut(app),
+            Command::Cut if app.state().is_drawing() => with_tools!(|app| drawing::turn_cut(app)),
             Command::Cut => {
                 app.change(|state| state.run.turn_cut());
                 arrange(app, Ui::bring_diagram);
             }
+        }
+    }
+
+    /// False unless a page of theory or a problem has taken the command.
+    fn run_in_theory_or_problem(self, app: &App) -> bool {
+        if app.state().has_theory() && theory::command(app, self) {
+            return true;
+        }
+        if !app.state().is_posed() || self.is_of_practice() {
+            return false;
+        }
+        let is_answered = app.state().practice.as_ref().is_some_and(|practice| practice.is_closed());
+        match is_answered {
+            true if self == Command::PlayPause => practice::replay(app),
+            true if self == Command::ByHand => practice::play_on(app),
+            true => app.remark(word::PLAY_ON_FIRST),
+            false => app.remark(word::HIDDEN_IN_PROBLEM),
+        }
+        true
+    }
+
+    fn run_tool(self, app: &App) {
+        match self {
+            Command::WriteNote => own_notes::write(app),
+            Command::Onward | Command::Backward => show::click(app, self == Command::Onward),
+            Command::NewScenario => builder::begin_new(app),
+            Command::EditScenario => builder::edit_at(app, &["protocol"]),
+            Command::PlanPartition => builder::plan_partition(app),
+            Command::SetLoss => builder::edit_at(app, &["network", "loss"]),
+            Command::SetLatency => builder::edit_at(app, &["network", "latency"]),
+            Command::SetSites => builder::edit_at(app, &["network", "sites"]),
+            Command::Find => find::open(app),
+            Command::RunUntil | Command::BackTo => {
+                find::open(app);
+                find::run_until(app, self == Command::BackTo);
+            }
+            Command::Break => break_rule::open(app),
+            Command::ChangeRule => change_rule::open(app),
+            Command::Hunt => hunt::open(app),
+            Command::Explore => hunt::explore(app),
+            Command::Write => script::open(app),
+            Command::RunProgram => program::open(app),
+            Command::FillEditor => script::fill_window(app),
+            Command::EditNetwork => {
+                let editing = app.state().run.editing;
+                edit::set_on(app, !editing);
+            }
+            Command::Compare => compare::turn(app),
+            Command::NextDifference => compare::step_difference(app, true),
+            _ => compare::step_difference(app, false),
         }
     }
 
@@ -302,6 +342,9 @@ fn arrange(app: &App, how: impl FnOnce(&mut Ui)) {
 
 /// Lays aside what was taken up last.
 fn clear(app: &App) {
+    if app.take_waiting().is_some() {
+        return;
+    }
     let dialog = app.state().ui.dialog;
     if let Some(dialog) = dialog {
         return dialog::close(app, dialog);

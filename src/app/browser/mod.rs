@@ -5,6 +5,7 @@ pub(crate) mod double_tap;
 pub(crate) mod file_errors;
 pub(crate) mod load;
 pub(crate) mod panic_report;
+pub(crate) mod parts;
 pub(crate) mod program_store;
 pub(crate) mod releases;
 pub(crate) mod site_cache;
@@ -312,6 +313,12 @@ pub async fn after_painting() {
         let next = js_sys::Promise::new(&mut |done, _| drop(window().request_animation_frame(&done)));
         let _ = wasm_bindgen_futures::JsFuture::from(next).await;
     }
+}
+
+/// Lets the browser handle input and paint. Unlike [`after_painting`], it ends in a hidden tab, too.
+pub(crate) async fn pause() {
+    let next = js_sys::Promise::new(&mut |done, _| drop(window().set_timeout_with_callback(&done)));
+    let _ = wasm_bindgen_futures::JsFuture::from(next).await;
 }
 
 fn save_from(name: &str, address: &str) {

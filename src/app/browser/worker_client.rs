@@ -122,6 +122,9 @@ fn address() -> Option<String> {
     address.search_params().set("js", &at("data-js")?);
     address.search_params().set("wasm", &at("data-wasm")?);
     address.search_params().set("scenarios", &at("data-scenarios")?);
+    if let Some(parts) = at("data-parts") {
+        address.search_params().set("parts", &parts);
+    }
     Some(address.href())
 }
 

@@ -11,7 +11,7 @@ mod shell;
 mod widgets;
 
 use super::browser;
-use super::handle::App;
+use super::handle::{App, with_tools};
 use super::icons::{Icon, icon};
 use super::state::playing::describe;
 use super::state::playing::run::Standing;
@@ -23,12 +23,16 @@ use editor::{program, workbench};
 pub(crate) use gallery::logs::listen_for_drops;
 use gallery::{builder, logs};
 use lessons::{lesson, note_form, theory};
+use netsplit_parts::later;
 use netsplit_run::link::Middle;
 use playing::{branches, menu, network, transport};
 use shell::guide::GuidePanel;
-use shell::{help, middle, no_run, other_release, palette, panel_switches, picture, save, share, text, top};
+use shell::{
+    help, middle, moving_picture, no_run, other_release, palette, panel_switches, picture, save, share, text, top,
+};
 use wasm_bindgen::JsCast;
 use widgets::controls;
+use widgets::parts::{self, tool_html};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -59,7 +63,10 @@ pub(crate) fn Page(props: &PageProps) -> Html {
         let app = app.clone();
         use_effect(move || {
             let fetched = app.borrow_mut().and_then(|mut state| state.ui.fetched_file.take());
-            fetched.into_iter().for_each(|file| logs::open_dropped(&app, file));
+            if let Some(file) = fetched {
+                let app = &app;
+                with_tools!(|app, file: web_sys::File| logs::open_dropped(app, file));
+            }
         });
     }
     let close_menu = {
@@ -75,19 +82,20 @@ pub(crate) fn Page(props: &PageProps) -> Html {
             }
         })
     };
+    let app = &app;
     html! {
         <ContextProvider<App> context={app.clone()}>
-            { labs::work::storage_warning(&app) }
+            { for tool_html!(|app| labs::work::storage_warning(app)) }
             if app.address().borrow().is_worksheet() {
-                <lessons::worksheet::WorksheetPage />
+                { for later!(|| -> Html { html! { <lessons::worksheet::WorksheetPage /> } }) }
             } else if app.address().borrow().hides_run() {
-                { no_run::page(&app) }
+                { no_run::page(app) }
             } else if app.state().has_theory() {
-                { theory_page(&app) }
+                { for tool_html!(|app| theory_page(app)) }
             } else {
-                { frame(&app, close_menu) }
+                { frame(app, close_menu) }
             }
-            { over(&app) }
+            { over(app) }
         </ContextProvider<App>>
     }
 }
@@ -136,15 +144,15 @@ fn frame(app: &App, onpointerdown: Callback<PointerEvent>) -> Html {
             if !bare { { top::top_bar(app) } }
             if state.is_workbench() {
                 <GuidePanel />
-                { workbench::workbench(app) }
+                { tool_html!(|app| workbench::workbench(app)).unwrap_or_else(|| missing_panel(app)) }
             } else {
                 <div class="column">
                     <GuidePanel />
-                    if !quiet && ui.left_open { { text::text_panel(app) } }
+                    if !quiet && ui.left_open { { tool_html!(|app| text::text_panel(app)).unwrap_or_else(|| missing_panel(app)) } }
                 </div>
             }
             if state.shows_alarm() { { middle::alarm(app, run, ui.language) } }
-            if state.compared.is_some() { { comparison::comparison(app) } } else { { middle::middle(app) } }
+            if state.compared.is_some() { { for tool_html!(|app| comparison::comparison(app)) } } else { { middle::middle(app) } }
             if !quiet {
                 if !state.is_figure_only() { { panel_switches::small_tabs(app) } }
                 if state.inspector().is_shown() && !(state.is_figure_only() && browser::is_small()) { { inspector::inspector(app) } }
@@ -154,6 +162,11 @@ fn frame(app: &App, onpointerdown: Callback<PointerEvent>) -> Html {
             if !state.is_drawing() && !state.is_posed() { { transport::transport(app) } }
         </div>
     }
+}
+
+/// Stands in the place of the code and its tabs.
+fn missing_panel(app: &App) -> Html {
+    html! { <section class="text-panel" id="panel-text" aria-label={app.say(word::TEXT)}>{ parts::status(app) }</section> }
 }
 
 /// A page of theory, in the same frame.
@@ -181,6 +194,18 @@ fn over(app: &App) -> Html {
     html! {
         <>
             if let Some(menu) = state.ui.menu { <menu::Menu at={menu} /> }
+            { for later!(|| -> Html { dialogs() }) }
+            <div class="remarks" role="status">{ for remark }</div>
+            { parts::notice(app) }
+            if shows_run { { for tool_html!(|app| searches::notice::notice(app)) } }
+            if shows_run && !state.is_drawing() && !state.is_posed() { <Herald /> }
+        </>
+    }
+}
+
+fn dialogs() -> Html {
+    html! {
+        <>
             <gallery::Gallery />
             <builder::Builder />
             <help::Help />
@@ -191,11 +216,9 @@ fn over(app: &App) -> Html {
             <program::OpenProgram />
             <save::Save />
             <share::Share />
+            <moving_picture::MovingPicture />
             <note_form::NoteDialog />
             <lessons::course::opening::Opening />
-            <div class="remarks" role="status">{ for remark }</div>
-            if shows_run { { searches::notice::notice(app) } }
-            if shows_run && !state.is_drawing() && !state.is_posed() { <Herald /> }
         </>
     }
 }

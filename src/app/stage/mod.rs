@@ -3,6 +3,7 @@
 mod anchored;
 mod compared_diagram;
 pub(crate) mod figures;
+pub(crate) mod movie;
 mod pointing;
 pub(crate) mod printed;
 mod run_picture;
@@ -22,6 +23,7 @@ use netsplit_draw::{
     ClusterView, Glance, Kind, Language, Lit, MeasuresView, Now, OperationsView, Palette, Showing, SpaceTimeView,
     Surface, Thing, TimelineView,
 };
+use netsplit_parts::later;
 use netsplit_run::link::Middle;
 use netsplit_run::{Cursor, Selection, Session, View};
 use netsplit_sim::{NodeId, Time};
@@ -310,7 +312,8 @@ impl Stage {
         self.place_inboxes();
         self.place_reasons();
         if state.ui.dialog == Some(Dialog::Gallery) {
-            thumbnails::frame(&palette, state.ui.language);
+            let (palette, language) = (&palette, state.ui.language);
+            later!(|palette: &Palette, language: Language| { thumbnails::frame(palette, language) });
         }
         self.palette = Some(palette);
         if std::mem::take(&mut self.whole) {

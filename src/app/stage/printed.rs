@@ -14,7 +14,12 @@ const FIGURE: (f64, f64) = (760.0, 360.0);
 
 /// The colours of the light theme. The page goes on in `theme`.
 pub(crate) fn light_palette(theme: Theme) -> Palette {
-    apply_theme(Theme::Light);
+    palette_of(Theme::Light, theme)
+}
+
+/// The colours of the `wanted` theme. The page goes on in `theme`.
+pub(crate) fn palette_of(wanted: Theme, theme: Theme) -> Palette {
+    apply_theme(wanted);
     let palette = canvas::palette();
     apply_theme(theme);
     palette

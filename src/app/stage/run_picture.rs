@@ -22,6 +22,8 @@ pub(crate) struct RunPicture {
     /// The nodes that a note says to look at, and what else the picture knows of that note.
     marked: Vec<NodeId>,
     step: Option<LessonStep>,
+    /// Whether a sentence stands beside the picture between its notes, too.
+    pub(super) stays_told: bool,
     /// The verdict on what clients have seen, which marks a stale answer.
     asked: Asked,
     /// The times that a diagram shows, if it does not choose them itself.
@@ -84,7 +86,17 @@ impl RunPicture {
         self.marked.clone_from(&note.marks.look);
         self.wrong = note.marks.wrong.iter().map(|(node, word)| (*node, lang.either(word).to_owned())).collect();
         self.step = Some(LessonStep::of_note(place, note));
+        self.judge(run);
+    }
+
+    /// Shows the clients' operations with the verdict on them.
+    pub fn judge(&mut self, run: &dyn Session) {
         self.asked = consistency::as_promised_now(run);
+    }
+
+    /// Puts nodes where people have dragged them to.
+    pub fn set_places(&mut self, places: &[(NodeId, u16, u16)]) {
+        self.cluster.set_places(places);
     }
 
     /// Shows the clients' operations without the verdict on them, which would give a problem's answer away.
@@ -110,11 +122,16 @@ impl RunPicture {
 
     /// Paints the run as it stands. As in the laboratory, a diagram of few events is enlarged.
     pub fn paint_still(&mut self, surface: &mut Surface, run: &dyn Session, palette: &Palette, lang: Language) {
-        self.paint(surface, run, &Frame::still(palette, lang));
+        self.paint_enlarged(surface, run, &Frame::still(palette, lang));
+    }
+
+    /// The same for any frame.
+    pub(super) fn paint_enlarged(&mut self, surface: &mut Surface, run: &dyn Session, frame: &Frame) {
+        self.paint(surface, run, frame);
         let (width, height) = surface.outer_size();
         surface.enlarge(if self.kind == PictureKind::Diagram { self.diagram.enlargement(width, height) } else { 1.0 });
         if surface.fit() {
-            self.paint(surface, run, &Frame::still(palette, lang));
+            self.paint(surface, run, frame);
         }
     }
 
@@ -134,7 +151,6 @@ impl RunPicture {
     }
 
     /// Goes on from a note, as playing does.
-    #[cfg(test)]
     pub fn leave_note(&mut self) {
         (self.step, self.marked, self.wrong) = Default::default();
     }
@@ -169,7 +185,7 @@ impl RunPicture {
         self.now.wrong.clone_from(&self.wrong);
         self.now.step.clone_from(&self.step);
         // A note's sentence stands beside the picture, whose own headline then stands back.
-        self.now.is_told = self.step.is_some();
+        self.now.is_told = self.step.is_some() || self.stays_told;
         let Frame { lang, hover, group, wall_ms, pace, calm, .. } = *frame;
         let glance = Glance {
             lang,

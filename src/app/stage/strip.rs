@@ -14,15 +14,15 @@ use netsplit_teaching::lesson::notes::{PlacedNote, begin};
 use netsplit_teaching::lesson::{Piece, code_spans, pieces};
 
 /// The size of each figure, and the room around it, in CSS pixels.
-const FIGURE: (f64, f64) = (720.0, 440.0);
+pub(super) const FIGURE: (f64, f64) = (720.0, 440.0);
 const GAP: f64 = 24.0;
-const PADDING: f64 = 14.0;
+pub(super) const PADDING: f64 = 14.0;
 /// The room for a note's number, before its sentence.
 const INDENT: f64 = 34.0;
-const TITLE_LINE: f64 = 28.0;
-const LINE: f64 = 23.0;
+pub(super) const TITLE_LINE: f64 = 28.0;
+pub(super) const LINE: f64 = 23.0;
 /// No title is longer, even in Chinese.
-const MOST_LINES: usize = 7;
+pub(super) const MOST_LINES: usize = 7;
 const MOST_CHANGED_LINES: usize = 20;
 
 /// A part of a sentence that stays on one line.
@@ -67,13 +67,13 @@ fn lines(text: &str, typesetter: Typesetter, width: f64) -> Vec<Vec<Word>> {
 }
 
 /// The text above one figure, in lines.
-struct Heading {
+pub(super) struct Heading {
     sentence: Vec<Vec<Word>>,
     changes: Vec<String>,
 }
 
 impl Heading {
-    fn of(note: &PlacedNote, session: &dyn Session, language: Language) -> Heading {
+    pub fn of(note: &PlacedNote, session: &dyn Session, language: Language) -> Heading {
         let width = FIGURE.0 - 2.0 * PADDING - INDENT;
         let names = note.direction.names(session, |name| language.either(name));
         let names = names.as_deref().unwrap_or(session.names());
@@ -90,11 +90,11 @@ impl Heading {
         }
     }
 
-    fn height(&self) -> f64 {
+    pub fn height(&self) -> f64 {
         2.0 * PADDING + LINE * (self.sentence.len() + self.changes.len()) as f64
     }
 
-    fn paint(&self, sheet: &Surface, palette: &Palette, number: usize, (left, top): (f64, f64)) {
+    pub fn paint(&self, sheet: &Surface, palette: &Palette, number: usize, (left, top): (f64, f64)) {
         let (strong, usual) = (Font::Caption.css(&palette.fonts), Font::Text.css(&palette.fonts));
         let (x, mut y) = (left + PADDING + INDENT, top + PADDING + LINE / 2.0);
         sheet.disc(x - INDENT + 12.0, y, 12.0);
@@ -119,7 +119,7 @@ impl Heading {
 }
 
 /// The edits that a find fails with. Its title would say little without them.
-fn change_lines(run: &CurrentRun, width: f64) -> Vec<String> {
+pub(super) fn change_lines(run: &CurrentRun, width: f64) -> Vec<String> {
     let mut lines = Vec::new();
     for edit in run.told_find().filter(|_| !run.is_own_with_rule()).iter().flat_map(|find| &find.edits) {
         for (sign, all) in [('−', &edit.was), ('+', &edit.now)] {
@@ -131,6 +131,12 @@ fn change_lines(run: &CurrentRun, width: f64) -> Vec<String> {
         lines.push("…".to_owned());
     }
     lines
+}
+
+/// A note with the picture that the page shows at it. One that somebody has chosen stays until a note asks for another.
+pub(super) fn as_shown(note: &PlacedNote, run: &CurrentRun) -> PlacedNote {
+    let picture = if note.picture == run.pictures()[0] { run.picture() } else { note.picture };
+    PlacedNote { picture, ..note.clone() }
 }
 
 /// Paints the strip. Nothing if the run has no notes, or the browser refuses a canvas.
@@ -169,9 +175,7 @@ pub(crate) fn paint(state: &State, palette: &Palette) -> Option<Surface> {
     picture.follow_notes(notes, &*session, language);
     for (place, (note, heading)) in notes.iter().zip(&headings).enumerate() {
         session.fast_forward(note.at);
-        // As on the page, a picture that somebody has chosen stays until a note asks for another.
-        let kind = if note.picture == run.pictures()[0] { run.picture() } else { note.picture };
-        picture.show_note(place, &PlacedNote { picture: kind, ..note.clone() }, &*session, language);
+        picture.show_note(place, &as_shown(note, run), &*session, language);
         picture.paint_still(&mut figure, &*session, palette, language);
 
         let row = place / columns;

@@ -34,6 +34,7 @@ use netsplit_analysis::{Conclusion, Milestone, MilestoneKind};
 use netsplit_draw::spacetime::Topic;
 use netsplit_draw::{LessonStep, timeline};
 use netsplit_exchange::Sequence;
+use netsplit_parts::later;
 use netsplit_protocols::picture::PictureKind;
 use netsplit_run::Selection;
 use netsplit_run::drawing::{is_drawing, is_exercise};
@@ -518,21 +519,8 @@ impl State {
     }
     /// Keeps the compared branch at the same moment as the current run, and the run under the direction of its lesson or note.
     pub fn sync(&mut self) {
-        let State { run, compared, ui, editor, drafts, open_lab, exercise_runner, .. } = self;
-        open_lab.follow(editor.base());
-        exercise_runner.follow(editor.base(), open_lab.file());
-        exercise_runner.sync(editor, drafts);
-        // An answer about a text that is no longer in the editor would be taken for one about the present text.
-        if editor.is_pending() && self.lesson.is_none() {
-            self.find_search = None;
-        }
-        if compared.as_mut().is_some_and(|compared| compared.sync(run) == Synced::Gone) {
-            *compared = None;
-            ui.leave_comparison();
-        }
-        if let Some(lesson) = &mut self.lesson {
-            lesson.judge(&self.run);
-        }
+        let state = &mut *self;
+        later!(|state: &mut State| { state.sync_tools() });
         self.lesson_outline.follow(self.lesson.as_ref());
         self.start_draft.take_if(|draft| !draft.belongs_to(self.run.session().scenario()));
         // Whoever takes a chapter's figure over has a run of their own.
@@ -555,6 +543,23 @@ impl State {
         let has_told_diagram = self.shows_notes() && self.picture() == PictureKind::Diagram;
         let is_directed = self.lesson.is_some() || has_told_diagram || self.is_posed();
         settings::follow_author(&mut self.run, is_directed);
+    }
+    fn sync_tools(&mut self) {
+        let State { run, compared, ui, editor, drafts, open_lab, exercise_runner, .. } = self;
+        open_lab.follow(editor.base());
+        exercise_runner.follow(editor.base(), open_lab.file());
+        exercise_runner.sync(editor, drafts);
+        // An answer about a text that is no longer in the editor would be taken for one about the present text.
+        if editor.is_pending() && self.lesson.is_none() {
+            self.find_search = None;
+        }
+        if compared.as_mut().is_some_and(|compared| compared.sync(run) == Synced::Gone) {
+            *compared = None;
+            ui.leave_comparison();
+        }
+        if let Some(lesson) = &mut self.lesson {
+            lesson.judge(&self.run);
+        }
     }
     /// Playing has come to the last move by hand: says how to go on.
     pub fn tell_last_move(&mut self, now: f64) {

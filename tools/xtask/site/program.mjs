@@ -12,9 +12,14 @@ export async function loadProgram(site) {
   const named = (name) => join(releaseFolder(site), basename(page.match(`data-${name}="([^"]+)"`)[1]));
   // Outside a package, Node.js would not take a file that ends with .js for a module.
   const asModule = (source) => `data:text/javascript;base64,${Buffer.from(source).toString("base64")}`;
-  const suspension = asModule(readFileSync(join(releaseFolder(site), "suspension.js")));
-  const program = await import(asModule(readFileSync(named("js"), "utf8").replace(/(?<=from ")\.\/suspension\.js/, suspension)));
-  program.initSync({ module: readFileSync(named("wasm")) });
+  const beside = (file) => readFileSync(join(releaseFolder(site), file));
+  const program = await import(asModule(readFileSync(named("js"), "utf8").replaceAll(/(?<=from ["'])\.\/(?:suspension|parts)\.js/g, (file) => asModule(beside(file)))));
+  const exports = program.initSync({ module: readFileSync(named("wasm")) });
   program.shelve(readFileSync(named("scenarios"), "utf8"));
+  if (page.includes("data-parts=")) {
+    const parts = await import(asModule(beside("parts.js")));
+    parts.connect(exports);
+    program.shelve(await parts.load(parts.REST, (file) => WebAssembly.compile(beside(file))));
+  }
   return program;
 }

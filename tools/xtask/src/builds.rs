@@ -30,7 +30,8 @@ impl Build {
     pub fn needs(self) -> &'static [Need] {
         match self {
             Build::Command => &[],
-            Build::TestPage | Build::ReleasedPage => dist::NEEDS,
+            Build::TestPage => dist::NEEDS,
+            Build::ReleasedPage => dist::NEEDS_OF_RELEASE,
         }
     }
 

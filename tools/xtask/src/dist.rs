@@ -1,7 +1,7 @@
 //! `cargo xtask dist`: builds the site, and weighs the download of a first visit. The step `size` holds that to a budget.
 //!
-//! The program is one file, because a page that waits for a second one freezes on a slow line. `www/boot.js` compiles
-//! it while it downloads. A lesson or a protocol's page is loaded when somebody opens it.
+//! A first visit waits for the first of the program's parts (`parts.rs`). `www/boot.js` compiles that while it downloads. A lesson
+//! or a protocol's page is loaded when somebody opens it.
 
 use std::fs;
 use std::path::Path;
@@ -10,13 +10,17 @@ use std::process::ExitCode;
 use crate::compress::Effort;
 use crate::project::Project;
 use crate::setup::{self, Need};
-use crate::{Failure, compress, folders, plain_pages, process, report};
+use crate::{Failure, compress, folders, parts, plain_pages, process, report};
 
-/// Bytes as brotli of all that a first visit waits for. It guards against accidents, such as a large dependency.
-const BUDGET: usize = 4_300_000;
+/// Bytes as gzip of all that a first visit waits for. One call from the first part into the tools can exceed it.
+const BUDGET: usize = 2_400_000;
 
 /// What building the page takes.
 pub const NEEDS: &[Need] = &[Need::WasmTarget, Need::WasiTarget, Need::WasmBindgen, Need::Trunk, Need::NpmPackages];
+
+/// The same for the released page.
+pub const NEEDS_OF_RELEASE: &[Need] =
+    &[Need::WasmTarget, Need::WasiTarget, Need::WasmBindgen, Need::WasmSplit, Need::Trunk, Need::NpmPackages];
 
 struct Weighed {
     name: String,
@@ -27,7 +31,7 @@ struct Weighed {
 
 pub fn dist(project: &Project) -> Result<ExitCode, Failure> {
     report::heading("set-up");
-    setup::ensure_all(project, NEEDS)?;
+    setup::ensure_all(project, NEEDS_OF_RELEASE)?;
     report::heading("building the released page");
     build(project, &project.log("dist"))?;
     report::heading("the site is in dist/; a first visit waits for these bytes");
@@ -35,14 +39,16 @@ pub fn dist(project: &Project) -> Result<ExitCode, Failure> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// Builds the site in `dist`, once [`NEEDS`] are met.
+/// Builds the site in `dist`, once [`NEEDS_OF_RELEASE`] are met.
 pub fn build(project: &Project, log: &Path) -> Result<(), Failure> {
-    process::succeed(project.command("trunk", &["build", "--release"]), log)?;
+    let mut build = project.command("trunk", &["build", "--release", "--features=split"]);
+    build.env(parts::SPLIT, "1");
+    process::succeed(build, log)?;
     finish(project, &project.dist(), Effort::Best, log)
 }
 
 /// Builds the site of `cargo xtask install` in `site`. It is read from the same machine, so a quick build matters more than a
-/// small download.
+/// small download, and the program stays in one part.
 pub fn build_for_install(project: &Project, site: &Path, log: &Path) -> Result<(), Failure> {
     let mut build = project.command("trunk", &["build", "--release", "--dist"]);
     build.arg(site).env("CARGO_PROFILE_PAGE_LTO", "off");
@@ -71,7 +77,7 @@ pub fn check(dist: &Path) -> Result<String, Failure> {
 
 fn within(dist: &Path, budget: usize) -> Result<String, Failure> {
     let files = first_visit(dist)?;
-    let size: usize = files.iter().map(|file| file.brotli).sum();
+    let size: usize = files.iter().map(|file| file.gzip).sum();
     let table = table(&files);
     if !files.iter().any(|file| file.name.ends_with(".wasm")) {
         Err(format!("{table}    {PAGE} names no program"))

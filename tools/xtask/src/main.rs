@@ -24,6 +24,7 @@ mod named;
 mod offline;
 mod package;
 mod page;
+mod parts;
 mod passed;
 mod plain_pages;
 mod policy;

@@ -6,7 +6,7 @@ use std::{env, fs};
 use crate::project::Project;
 use crate::setup::{self, Need};
 use crate::{
-    Failure, editor, folders, interpreter, javascript, offline, plain_pages, policy, programs, release_folder,
+    Failure, editor, folders, interpreter, javascript, offline, parts, plain_pages, policy, programs, release_folder,
     scenarios, styles, typeface, wasm_opt,
 };
 
@@ -40,7 +40,8 @@ pub fn finish(project: &Project) -> Result<(), Failure> {
         editor::add_to_site(project, staging)?;
     }
     let html = styles::joined(staging, &html)?;
-    let html = scenarios::write(&project.root, staging, &html)?;
+    let is_split = env::var_os(parts::SPLIT).is_some();
+    let mut html = scenarios::write(&project.root, staging, &html, is_split)?;
     // Anything but a debug build keeps the policy: an unknown profile must not loosen it.
     let debug = env::var("TRUNK_PROFILE").as_deref() == Ok("debug");
     if env::var_os(interpreter::DEFERRED).is_none() || interpreter::was_built(project) {
@@ -48,6 +49,9 @@ pub fn finish(project: &Project) -> Result<(), Failure> {
     }
     let address = styles::attribute(&html, "data-wasm").ok_or("the page does not name its program")?;
     let program = staging.join(address.rsplit('/').next().unwrap_or(address));
+    if is_split {
+        html = parts::split(project, &program, &html)?;
+    }
     if !debug && packages.is_ok() {
         wasm_opt::optimise(project, &program)?;
     }

@@ -1,8 +1,9 @@
-//! Joins all scenarios and the texts of the theory pages to one file, which the page loads when it starts.
+//! Joins scenarios and the texts of the theory pages, for `gallery::shelve` in `crates/run`.
 //!
-//! The page shows nothing before it has this file, because a link or a key can ask for any of them (`gallery::shelve`
-//! in `crates/run`). In the command, in tests and in the JavaScript API they are part of the program.
+//! The page loads one file of them when it starts. If it has several parts, that file has only the first protocol's family, and
+//! the other texts come with their code. In the command, in tests and in the JavaScript API they are part of the program.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
@@ -26,11 +27,29 @@ const MARK: char = '\u{1e}';
 /// The element that says where the program's files are (Trunk.toml).
 const LOADER: &str = "data-wasm=";
 
-/// Writes all scenarios below `root` into `folder`, and the name of that file into the page beside the program's.
-pub fn write(root: &Path, folder: &Path, html: &str) -> Result<String, Failure> {
+/// The page begins with a run of this protocol, so its code is in the first part (`crates/protocols/src/catalogue.rs`).
+pub const FIRST_PROTOCOL: &str = "raft";
+
+/// The protocols of one crate.
+#[derive(Default)]
+pub struct Family {
+    pub protocols: Vec<String>,
+    /// All their scenarios.
+    pub texts: String,
+}
+
+impl Family {
+    /// Whether the page loads its scenarios when it starts.
+    pub fn is_first(&self) -> bool {
+        self.protocols.iter().any(|name| name == FIRST_PROTOCOL)
+    }
+}
+
+/// Writes the scenarios that the page starts with into `folder`, and the name of that file into the page beside the program's.
+pub fn write(root: &Path, folder: &Path, html: &str, is_split: bool) -> Result<String, Failure> {
     copy_notes(root, folder)?;
     folders::write(&folder.join(SEARCHED), searched(root)?)?;
-    let scenarios = joined(root)?;
+    let scenarios = joined(root, is_split)?;
     let name = named::write(folder, "scenarios", "txt", scenarios.as_bytes())?;
     if !html.contains(LOADER) {
         return Err(format!("the page has no element with {LOADER}"));
@@ -52,15 +71,30 @@ fn copy_notes(root: &Path, site: &Path) -> Result<(), Failure> {
     Ok(())
 }
 
-fn joined(root: &Path) -> Result<String, Failure> {
-    let mut scenarios = String::new();
+fn joined(root: &Path, is_split: bool) -> Result<String, Failure> {
+    let families = families(root)?.into_values().filter(|family| !is_split || family.is_first());
+    let scenarios: String = families.map(|family| family.texts).collect();
+    Ok(if is_split { scenarios } else { scenarios + &theory(root)? })
+}
+
+/// All families, by the names of their crates in Rust.
+pub fn families(root: &Path) -> Result<BTreeMap<String, Family>, Failure> {
+    let mut families = BTreeMap::<String, Family>::new();
     for (name, protocol) in protocols(root)? {
+        let package = protocol.ancestors().find(|folder| folder.join("Cargo.toml").is_file()).and_then(Path::file_name);
+        let family = families.entry(format!("netsplit_{}", package.unwrap_or_default().display())).or_default();
         // Any other folder of a protocol may hold scenarios: its starts, its exercises.
         for folder in entries(&protocol)?.into_iter().filter(|folder| folder != NOTES) {
-            scenarios += &marked(&protocol.join(folder), &name, ".toml")?;
+            family.texts += &marked(&protocol.join(folder), &name, ".toml")?;
         }
+        family.protocols.push(name);
     }
-    Ok(scenarios + &marked(&root.join(THEORY), "theory", "")?)
+    Ok(families)
+}
+
+/// The texts of the theory pages.
+pub fn theory(root: &Path) -> Result<String, Failure> {
+    marked(&root.join(THEORY), "theory", "")
 }
 
 /// All notes, lessons, puzzles, chapters and labs, each under its path in the site, without the ending.
@@ -94,7 +128,7 @@ mod tests {
     #[test]
     fn every_scenario_stands_under_its_full_name() {
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
-        let all = joined(&root).expect("the scenarios are there");
+        let all = joined(&root, false).expect("the scenarios are there");
         for (name, file) in [
             ("raft-kv/calm", "protocols/raft/src/raft_kv/scenarios/calm.toml"),
             ("script/echo", "script/src/script/starts/echo.toml"),

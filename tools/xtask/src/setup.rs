@@ -17,6 +17,8 @@ pub enum Need {
     WasiTarget,
     /// wasm-bindgen and its test runner, of the very version in Cargo.lock.
     WasmBindgen,
+    /// Splits the released program into parts.
+    WasmSplit,
     Trunk,
     /// Any version, with the `chromedriver` that its tests in a browser need.
     WasmPack,
@@ -48,6 +50,7 @@ impl Need {
             Need::WasmTarget
             | Need::WasiTarget
             | Need::WasmBindgen
+            | Need::WasmSplit
             | Need::Trunk
             | Need::Browser
             | Need::Node
@@ -83,6 +86,7 @@ pub fn ensure(project: &Project, need: Need) -> Result<(), Failure> {
             let version = project.locked_version("wasm-bindgen")?;
             tools::ensure(project, &tools::WASM_BINDGEN, &version)
         }
+        Need::WasmSplit => tools::ensure_splitter(project),
         Need::Trunk => tools::ensure(project, &tools::TRUNK, tools::TRUNK_VERSION),
         Need::WasmPack => {
             tools::ensure_extra(project, &tools::WASM_PACK)?;

@@ -56,6 +56,17 @@ pub const TRUNK: Tool = Tool {
 /// The newest that the compiler in rust-toolchain.toml builds.
 pub const TRUNK_VERSION: &str = "0.21.14";
 
+const WASM_SPLIT: Tool = Tool {
+    krate: "wasm_split_cli_support",
+    binaries: &["wasm-split-cli"],
+    flags: &["--debug", "--locked", "--features=build-binary"],
+    optimised: &[],
+    patience: "a minute",
+    in_conda_forge: false,
+};
+/// It must fit the version of `wasm_split_helpers` in crates/parts/Cargo.toml.
+const WASM_SPLIT_VERSION: &str = "0.2.4";
+
 /// A tool that few steps use. Only CI needs it, and installs it: from conda-forge, or else as its makers advise.
 pub struct Extra {
     what: &'static str,
@@ -127,6 +138,7 @@ pub fn folders(project: &Project) -> Vec<PathBuf> {
     [
         (WASM_BINDGEN.krate, wasm_bindgen.as_str()),
         (TRUNK.krate, TRUNK_VERSION),
+        (WASM_SPLIT.krate, WASM_SPLIT_VERSION),
         GO.package,
         RUFF.package,
         WASM_PACK.package,
@@ -180,6 +192,16 @@ pub fn ensure(project: &Project, tool: &Tool, version: &str) -> Result<(), Failu
     } else {
         Err(format!("{} {version} was installed and is still not found", tool.krate))
     }
+}
+
+/// Makes sure of the splitter. It cannot tell its version, so only the one that was installed here will do.
+pub fn ensure_splitter(project: &Project) -> Result<(), Failure> {
+    let folder = project.tool(WASM_SPLIT.krate, WASM_SPLIT_VERSION);
+    if project.which(WASM_SPLIT.binaries[0]).is_some_and(|found| found.starts_with(folder)) {
+        report::note(&format!("have {} {WASM_SPLIT_VERSION}", WASM_SPLIT.binaries[0]));
+        return Ok(());
+    }
+    build(project, &WASM_SPLIT, WASM_SPLIT_VERSION)
 }
 
 fn is_there(project: &Project, tool: &Tool, version: &str) -> bool {

@@ -207,7 +207,7 @@ fn every_file_of_tests_is_part_of_its_program() {
 #[test]
 fn dependencies_point_one_way() {
     let layers: [&[&str]; 10] = [
-        &["text", "consistency"],
+        &["text", "consistency", "parts"],
         &["sim", "histories", "plot"],
         &["protocols/common", "conditions"],
         &["script"],

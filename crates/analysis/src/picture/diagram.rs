@@ -7,6 +7,7 @@ use netsplit_run::Session;
 use netsplit_sim::card::{Item, Row, RowKind, text};
 use netsplit_sim::trace::What;
 use netsplit_sim::{Bilingual, EventId, InterventionKind, NodeId, told};
+use netsplit_text::CollectSet;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
@@ -43,7 +44,7 @@ pub fn changes(session: &dyn Session, events: Range<u32>, chosen: ChosenRows, se
         ChosenRows::Named(labels) => labels.contains(&row.label.en),
     };
     let node_of = |event: EventId| trace.event(event)?.somewhere().filter(is_shown);
-    let nodes: BTreeSet<NodeId> = events.clone().map(EventId).filter_map(node_of).collect();
+    let nodes: BTreeSet<NodeId> = events.clone().map(EventId).filter_map(node_of).collect_set();
     let rows = |world: &dyn AnyWorld, node: NodeId| {
         let card =
             Some(card(session, world, node)).filter(|card| world.face(node).is_some() && clock(card).is_none())?;

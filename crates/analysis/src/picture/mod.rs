@@ -39,6 +39,7 @@ use netsplit_run::state::tree;
 use netsplit_run::{OpNow, Recorded, Session};
 use netsplit_sim::card::{Card, Content, Item, Quorum, Row, RowKind, words};
 use netsplit_sim::{EventId, MsgId, NodeId, OpId, Span, Time};
+use netsplit_text::CollectSet;
 pub use no_effect::NoEffect;
 pub use own::{PictureHistory, Symbol, has_logs, named_kind, of_kind, opening, own, own_kind, symbols};
 pub use partition::Partition;
@@ -88,7 +89,7 @@ pub fn counts(clock: &Item) -> Option<Vec<u64>> {
 pub fn clocks(session: &dyn Session, events: Range<u32>, see: &mut dyn FnMut(EventId, &Item, Option<&Item>)) {
     let Some(recording) = recording(session) else { return };
     let trace = recording.trace();
-    let nodes: BTreeSet<NodeId> = trace.events_in(events.clone()).filter_map(|(_, row)| row.somewhere()).collect();
+    let nodes: BTreeSet<NodeId> = trace.events_in(events.clone()).filter_map(|(_, row)| row.somewhere()).collect_set();
     let read = |world: &dyn AnyWorld, node: NodeId| clock(&card(session, world, node)).cloned();
     // Only a protocol's own card has a clock, and that of a node that is down may not.
     let may_keep = |node: &NodeId| {

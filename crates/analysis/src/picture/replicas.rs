@@ -4,6 +4,7 @@ use super::{card_of, cards};
 use netsplit_run::Session;
 use netsplit_sim::card::{Card, Item, MOST_VALUES, Row, RowKind};
 use netsplit_sim::{Bilingual, Condition, NodeId};
+use netsplit_text::CollectSet;
 use netsplit_text::SharedSort;
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -154,7 +155,7 @@ fn indexes(group: &[Replica], quorum: Option<usize>) -> Vec<Column> {
 }
 
 fn keys(group: &[Replica], quorum: Option<usize>) -> Vec<Column> {
-    let names: BTreeSet<&str> = group.iter().flat_map(|it| &it.row.items).filter_map(key).collect();
+    let names: BTreeSet<&str> = group.iter().flat_map(|it| &it.row.items).filter_map(key).collect_set();
     let of = |name: &str| {
         let cell = |row: &Row| {
             let siblings: Vec<Item> = row.items.iter().filter(|item| key(item) == Some(name)).cloned().collect();

@@ -10,6 +10,7 @@ use netsplit_sim::trace::{EventRow, Fate, MessageRow, What};
 use netsplit_sim::{
     EventId, Intervention, Link, Moment, MsgId, MsgName, NodeId, Planned, Ratio, Shape, Span, Time, Trace, in_order,
 };
+use netsplit_text::CollectSet;
 use netsplit_text::SharedSort;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -26,7 +27,7 @@ pub fn with_listed_requests(session: &dyn Session) -> Option<Scenario> {
         return program::with_listed_requests(scenario, MOST_REQUESTS)
             .or_else(|| is_aimed.then(|| program::with_requests(scenario.clone(), 0)));
     }
-    let planned: BTreeSet<EventId> = planned_faults(session).iter().map(|(fault, _)| fault.event).collect();
+    let planned: BTreeSet<EventId> = planned_faults(session).iter().map(|(fault, _)| fault.event).collect_set();
     let mut history = session.history();
     history.retain(|op| !planned.contains(&op.invoked.0));
     if history.len() > MOST_REQUESTS {
@@ -142,7 +143,7 @@ struct Reader<'a> {
 
 impl<'a> Reader<'a> {
     fn new(scenario: &Scenario, session: &'a dyn Session) -> Reader<'a> {
-        let moments: BTreeSet<Moment> = scenario.timeline.iter().map(|planned| planned.when).collect();
+        let moments: BTreeSet<Moment> = scenario.timeline.iter().map(|planned| planned.when).collect_set();
         let mut entries = BTreeMap::new();
         for (fault, Planned { when, what }) in planned_faults(session) {
             // The groups of a partition resolve their roles in a way of their own.

@@ -13,6 +13,8 @@ use crate::flaws::TEST_PASSES;
 use netsplit_run::{Capabilities, Scenario, Session};
 use netsplit_sim::EventId;
 use netsplit_sim::trace::What;
+use netsplit_text::CollectMap;
+use netsplit_text::CollectSet;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The changes and messages of so many events before a failure are looked at, and of so many after an earlier fact.
@@ -72,7 +74,7 @@ fn explain_log(session: &dyn Session, failure: &Failure, most_steps: Option<usiz
         story = findings.story();
         recording.renumber(&mut story, session.trace());
     }
-    let mut events = BTreeSet::from_iter(failure.events().into_iter().chain([failure.event]));
+    let mut events = failure.events().into_iter().chain([failure.event]).collect_set();
     let mut details = Vec::new();
     for step in &story.steps {
         events.insert(step.event);
@@ -149,14 +151,14 @@ fn explain_played(
     let shown: Vec<_> = story.steps.iter().filter(|step| !step.is_folded).map(|step| step.event).collect();
     let evidence: Vec<_> = failure.evidence.iter().take(MOST_EVIDENCE).cloned().chain(findings.waits()).collect();
     let neighbour = findings.neighbour();
-    let mut events = BTreeSet::from_iter(shown.iter().copied());
+    let mut events = shown.iter().copied().collect_set();
     events.extend(failure.event.some());
     events.extend(neighbour.iter().map(|it| &it.change).chain(&evidence).filter_map(|sentence| sentence.event));
     // A message is drawn from the event that released it.
     let is_in_view = |end: Option<usize>| end.is_some_and(|index| !story.steps[index].is_folded);
     let arrows: Vec<_> = story.arrows.iter().filter(|it| is_in_view(it.received.or(it.sent))).collect();
     events.extend(arrows.iter().filter_map(|arrow| Some(session.trace().message(arrow.message)?.cause)));
-    let lost: BTreeSet<_> = arrows.iter().filter(|arrow| arrow.is_lost).map(|arrow| arrow.message).collect();
+    let lost: BTreeSet<_> = arrows.iter().filter(|arrow| arrow.is_lost).map(|arrow| arrow.message).collect_set();
     let decisive = findings.divergences.first().and_then(|divergence| {
         let mut step = detailed(record, &**code, &[divergence.event], true).pop()?;
         step.details.extend(divergence.details(session));
@@ -195,7 +197,7 @@ fn needed(
 
 /// A first guess of the needed events: those that change or answer something, `roots`, and what sets them off.
 fn without_polls(session: &dyn Session, record: &Record, roots: &[EventId]) -> Vec<EventId> {
-    let mut kept: BTreeSet<EventId> = roots.iter().copied().collect();
+    let mut kept: BTreeSet<EventId> = roots.iter().copied().collect_set();
     kept.extend(record.requests.iter().filter_map(|request| request.ended));
     let mut arming = BTreeSet::new();
     for (event, row) in session.trace().events_in(0..record.events.len() as u32).rev() {
@@ -222,6 +224,6 @@ pub fn all_needed(session: &dyn Session, failure: &Failure, story: &Story) -> (O
     let needed = if is_searched { story.needed.clone() } else { needed(session, failure, None, &mut |_| {}) };
     let events: Vec<EventId> = needed.iter().flat_map(|it| it.events.clone()).collect();
     let all = steps(session, &events).into_iter().chain(story.details.clone()).chain(story.decisive.clone());
-    let by_event: BTreeMap<_, _> = all.map(|step| (step.event, step)).collect();
+    let by_event: BTreeMap<_, _> = all.map(|step| (step.event, step)).collect_map();
     (needed, by_event.into_values().collect())
 }

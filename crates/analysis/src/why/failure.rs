@@ -16,6 +16,7 @@ use netsplit_run::transactions::{PROMISED, judge_transactions};
 use netsplit_run::{Capabilities, Expectation, JUDGED_WITHIN, OpNow, Progress, Recorded, Session, program, script};
 use netsplit_script::script::{EvidenceKind, NO_MISTAKES, Reads, reads};
 use netsplit_sim::{Bilingual, EventId, Evidence, InterventionKind, Localise, NodeId, Span, Time, Violation, told};
+use netsplit_text::CollectSet;
 use netsplit_text::words::bilingual_list;
 use std::collections::BTreeSet;
 
@@ -208,7 +209,7 @@ impl Failure {
 
     /// What some nodes show in the same words. Our own words have one node as their subject, and those of users are quoted.
     fn fact(&self, session: &dyn Session, pieces: &[&Evidence], what: &Bilingual, is_quote: bool) -> Bilingual {
-        let nodes: BTreeSet<NodeId> = pieces.iter().map(|piece| piece.node).collect();
+        let nodes: BTreeSet<NodeId> = pieces.iter().map(|piece| piece.node).collect_set();
         let names = nodes.iter().map(|node| name(session, *node));
         let who = if nodes.len() > MOST_NODES {
             listed(&at_most(names.map(same).collect(), MOST_NODES, NODES))
@@ -348,7 +349,8 @@ impl Failure {
         }
         let mut all = Vec::new();
         for (text, events) in &self.clauses {
-            let steps: BTreeSet<usize> = events.iter().take(MOST_NODES).filter_map(|event| step_of(*event)).collect();
+            let steps: BTreeSet<usize> =
+                events.iter().take(MOST_NODES).filter_map(|event| step_of(*event)).collect_set();
             let numbers = Bilingual::list(&steps.iter().map(usize::to_string).collect::<Vec<_>>());
             all.push(match steps.len() {
                 0 => text.clone(),

@@ -62,6 +62,7 @@ pub use passages::{FieldChange, Passage, passages};
 pub use step::{Step, steps};
 pub use story::{Arrow, Conflict, Story, StoryStep};
 pub use text::{Detail, Sentence};
+pub use told::find::{notes_of_find, notes_without_find};
 pub use told::voice::{mistake_in_moments, moments_of_event};
 pub use told::{ToldNote, ToldRun, tell_failure};
 pub use value::{Printer, part_at, path_text};

@@ -5,6 +5,7 @@ use netsplit_protocols::any::AnyWorld;
 use netsplit_run::state::tree;
 use netsplit_run::{Recorded, Session};
 use netsplit_sim::{Condition, EventId, Face, NodeId};
+use netsplit_text::CollectSet;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -38,7 +39,7 @@ pub fn passages(session: &dyn Session, events: &[EventId], changing: bool) -> Ve
     let (trace, names) = (session.trace(), session.names());
     let rows = || events.iter().filter_map(|event| trace.event(*event));
     // Where states are compared, those before are wanted too.
-    let befores: BTreeSet<EventId> = rows().filter_map(|row| row.before.some()).filter(|_| changing).collect();
+    let befores: BTreeSet<EventId> = rows().filter_map(|row| row.before.some()).filter(|_| changing).collect_set();
     if befores.first().is_some_and(|before| before < first) {
         let world = recording.world_after(first.0);
         for node in rows().filter(|row| row.before < *first).filter_map(|row| row.somewhere()) {

@@ -9,6 +9,7 @@ use super::telling::messages::{fate, fields_text, oddity, sent_text};
 use super::text::{CHANGES, Detail, Sides, at_most, clauses, listed, same};
 use netsplit_run::{Capabilities, Session};
 use netsplit_sim::{Bilingual, EventId, Time, told};
+use netsplit_text::CollectSet;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -35,7 +36,7 @@ pub struct Step {
 /// Tells events as they went in a run, in its order. The cursor must be after them.
 pub fn steps(session: &dyn Session, events: &[EventId]) -> Vec<Step> {
     let trace = session.trace();
-    let events: BTreeSet<EventId> = events.iter().copied().filter(|event| event.0 < trace.len()).collect();
+    let events: BTreeSet<EventId> = events.iter().copied().filter(|event| event.0 < trace.len()).collect_set();
     let Some(last) = events.last() else { return Vec::new() };
     if !Capabilities::of(session.scenario()).can_replay {
         return Vec::new();

@@ -3,10 +3,12 @@
 use crate::CommandError;
 use crate::input::{InputError, LessonFile};
 use netsplit_analysis::transcript::Transcript;
+use netsplit_analysis::why::notes_of_find;
 use netsplit_run::file::FileError;
 use netsplit_run::{Scenario, Session, Tree};
 use netsplit_sim::card::{self, Item};
 use netsplit_sim::{Localise, Planned};
+use netsplit_teaching::lesson::OwnNotes;
 use netsplit_teaching::lesson::notes;
 use netsplit_teaching::lesson::notes::{Note, Notes, PlacedNote, begin, place};
 use netsplit_text::Bilingual;
@@ -14,10 +16,14 @@ use std::io::Write;
 
 /// The notes of a file or a link, and the moves of their run.
 pub(super) fn read(given: &LessonFile) -> Result<(Notes, &[Planned<Tree>]), FileError> {
-    match &given.run {
-        Some(link) => Ok((notes::read(&given.text, Some(&link.scenario))?, &link.interventions[..])),
-        None => Ok((notes::read(&given.text, None)?, &[][..])),
+    let Some(link) = &given.run else { return Ok((notes::read(&given.text, None)?, &[])) };
+    let mut file = notes::read(&given.text, Some(&link.scenario))?;
+    if let Some(told) = file.original_to_tell().and_then(|original| notes_of_find(&link.scenario, Some(&original))) {
+        // They are about the find itself, whatever moves somebody has made since.
+        let tied = OwnNotes::of(&notes::read(&told, Some(&link.scenario))?, &[]);
+        file = notes::read(&tied.print(), Some(&link.scenario))?;
     }
+    Ok((file, &link.interventions))
 }
 
 /// Prints the notes of the run with these `moves`, and returns their mistakes.

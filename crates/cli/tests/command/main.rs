@@ -428,7 +428,7 @@ fn hostile_input_is_refused() {
     let output = run_with(&["run", "-"], &vec![b'1'; 8 << 20]);
     assert_eq!(code(&output), 2, "{}", err(&output));
     refused(&["run", "1AAAA"], &["damaged"]);
-    refused(&["run", "4AAAA"], &["newer"]);
+    refused(&["run", "5AAAA"], &["newer"]);
     let link = last_line(&run(&["link", "raft/calm"]));
     refused(&["run", &link[..link.len() - 3]], &["damaged"]);
     refused(&["link", &format!("{link}A")], &["damaged"]);

@@ -15,7 +15,7 @@ use netsplit_sim::trace::{Fate, MessageRow};
 use netsplit_sim::{EventId, NodeId};
 use netsplit_teaching::lesson::Subject;
 use netsplit_teaching::lesson::subject::Message;
-use std::collections::BTreeSet;
+use netsplit_text::CollectSet;
 
 /// The size of an event with its rim, in pixels.
 const EVENT: Point = point(14.0, 14.0);
@@ -73,7 +73,7 @@ impl SpaceTimeView {
         let told = messages.filter(|it| matches!(it.progress, Progress::InFlight(_))).map(|it| it.id);
         let others = self.rows.flights.iter().filter(|it| it.end == End::Open).map(|it| it.id);
         let trace = glance.session.trace();
-        let in_flight = BTreeSet::from_iter(told.chain(others).filter_map(|id| Some((trace.message(id)?.ends, id))));
+        let in_flight = told.chain(others).filter_map(|id| Some((trace.message(id)?.ends, id))).collect_set();
         let place = in_flight.range(..=(message.row.ends, message.id)).count();
         let now = self.scale().x(self.cursor);
         let room = (self.size.x - EVENT.x - now) / in_flight.len().max(1) as f64;

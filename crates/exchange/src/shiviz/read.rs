@@ -8,6 +8,8 @@ use super::{CLOCK_FIRST, Event, Execution, Log, LogError, MOST_EVENTS, MOST_HOST
 use super::{clock, govector, header};
 use crate::pattern::{Found, Regex, TooLong};
 use netsplit_sim::NodeId;
+use netsplit_text::CollectMap;
+use netsplit_text::CollectSet;
 use netsplit_text::words::shortened;
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
@@ -121,8 +123,8 @@ fn unix(text: &str) -> Cow<'_, str> {
 
 fn read_parts(text: &str, parts: Vec<Part>, first_line: u32, parser: &Parser) -> Result<Log, LogError> {
     let mut lines = Lines { text, at: 0, line: first_line };
-    let starts: BTreeSet<usize> = parts.iter().flat_map(|part| &part.ranges).map(|range| range.start).collect();
-    let line_at: BTreeMap<usize, u32> = starts.into_iter().map(|start| (start, lines.of(start))).collect();
+    let starts: BTreeSet<usize> = parts.iter().flat_map(|part| &part.ranges).map(|range| range.start).collect_set();
+    let line_at: BTreeMap<usize, u32> = starts.into_iter().map(|start| (start, lines.of(start))).collect_map();
     let (mut names, mut left_out, mut executions) = (BTreeSet::new(), LeftOut::default(), Vec::new());
     for Part { name, dated, ranges } in parts {
         let line = ranges.first().map_or(first_line, |range| line_at[&range.start]);

@@ -1,6 +1,7 @@
 //! Arrows between the nodes of the picture, which stay while messages come and go: next hops, or who told whom.
 
 use netsplit_sim::NodeId;
+use netsplit_sim::SharedSort;
 use netsplit_sim::card::{Item, Row};
 
 /// What [`Entry::arrows`](crate::Entry::arrows) gives.
@@ -29,7 +30,7 @@ impl Arrows {
     /// Arrows as pairs of (from, to). The loops among them are found.
     pub fn new(caption: impl IntoIterator<Item = Item>, pairs: impl IntoIterator<Item = (NodeId, NodeId)>) -> Arrows {
         let mut pairs: Vec<(NodeId, NodeId)> = pairs.into_iter().collect();
-        pairs.sort_unstable();
+        pairs.shared_sort();
         let arrow = |&(from, to): &(NodeId, NodeId)| Arrow { from, to, is_in_loop: leads(&pairs, to, from) };
         Arrows { caption: caption.into_iter().collect(), all: pairs.iter().map(arrow).collect(), figures: Vec::new() }
     }

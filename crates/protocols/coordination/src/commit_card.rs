@@ -3,6 +3,7 @@
 use netsplit_common::shared::commit::log::{self, Record};
 use netsplit_common::shared::commit::{Doubt, Holdings, Op, Outcome, Ret, Text, Txn};
 use netsplit_common::transactions::GIVEN;
+use netsplit_sim::SharedSort;
 use netsplit_sim::card::{Card, Content, Item, Row, Value, Words, words};
 use netsplit_sim::{Time, told};
 
@@ -51,7 +52,7 @@ pub fn participant<D: Doubt, R: Record>(holdings: &Holdings<D>, log: &[R], last:
     let committed = holdings.values().map(|(key, value)| (key, value, true));
     let in_doubt = holdings.in_doubt.values().map(Doubt::write).map(|(key, value)| (key, value, false));
     let mut data: Vec<_> = in_doubt.chain(committed).collect();
-    data.sort_by_key(|(key, ..)| *key);
+    data.shared_sort_by_key(|(key, ..)| *key);
     let data = data.into_iter().map(|(key, value, settled)| Value::keyed(key, value).settled(settled));
     let doubt = holdings.in_doubt.keys().next_back().copied();
     let vote = match doubt {

@@ -35,6 +35,8 @@ use crate::check::Unplayable;
 use crate::model::{Code, Scenario};
 use crate::problem::Problem;
 use crate::session::{Recorded, Session};
+use netsplit_parts::later;
+use netsplit_protocols::any::AnyRecording;
 
 /// The program that a scenario names.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -69,7 +71,8 @@ pub fn missing(error: &Unplayable) -> bool {
 /// How a program's test went, as far as it is recorded. Nothing for another protocol, and before the first event.
 pub fn report(session: &dyn Session) -> Option<Summary> {
     match session.recorded() {
-        Recorded::Run(recording) => summary(recording),
+        // The checkers of tests are large, and no program is played before they have arrived.
+        Recorded::Run(recording) => later!(|recording: &dyn AnyRecording| -> Option<Summary> { summary(recording) })?,
         Recorded::Log(_) => None,
     }
 }

@@ -25,7 +25,7 @@ const DRAWING: &str = "view.drawing";
 const START: &str = "start.table";
 
 // These are reserved for scripts...
-const SCRIPT: &str = "script";
+pub(super) const SCRIPT: &str = "script";
 pub(super) const EXAM: &str = "exam";
 
 // ...and these for programs.

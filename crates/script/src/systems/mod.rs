@@ -10,6 +10,7 @@ use crate::script::PROTOCOL as SCRIPT;
 use netsplit_common::any::{AnyProtocol, Obstacle, Outset};
 use netsplit_common::start::{Form, Given, Review, Unfit, WrongCell};
 use netsplit_common::{About, Bug, Cast, Impossible, Invariant, OpForm, Role, Sandbox, TimerAction, Words, words};
+use netsplit_parts::later;
 use sentence::{Sentence, narrated};
 use serde_json::{Value as Json, json};
 use std::sync::LazyLock;
@@ -70,9 +71,9 @@ macro_rules! systems {
             AnyProtocol {
                 about: &ABOUT,
                 about_with: |settings| (SCRIPT.about_with)(SYSTEM.settings(settings)?).map(|_| &*ABOUT),
-                start: |outset| (SCRIPT.start)(SYSTEM.outset(outset)?),
+                start: |outset| (engine()?.start)(SYSTEM.outset(outset)?),
                 refuses: |_| None,
-                locals: Some(|outset| SCRIPT.locals.expect("scripts are explored")(SYSTEM.outset(outset)?)),
+                locals: Some(|outset| engine()?.locals.expect("scripts are explored")(SYSTEM.outset(outset)?)),
             }
         }),+]);
     };
@@ -86,6 +87,11 @@ systems! {
     spanner,
     chord with start,
     cache,
+}
+
+/// The protocol `script`, if the page has the code that plays it. Reading a script needs none of that.
+fn engine() -> Result<&'static AnyProtocol, Obstacle> {
+    later!(netsplit_script, || -> &'static AnyProtocol { &SCRIPT }).ok_or_else(Obstacle::not_loaded)
 }
 
 /// The one of this name.

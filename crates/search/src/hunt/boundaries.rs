@@ -12,7 +12,7 @@ use crate::sweep::Draw;
 use netsplit_run::{Scenario, Unplayable, names, open_to_judge, script};
 use netsplit_script::reads_clock;
 use netsplit_sim::{Span, Time};
-use std::collections::BTreeSet;
+use netsplit_text::CollectSet;
 
 /// What sets these draws apart from others of the same number.
 const DRAWS: u64 = 0xb0d5_0000_0000_0000;
@@ -52,7 +52,7 @@ impl Boundaries {
     }
 
     fn at(durations: Vec<Span>, events_of_find: Option<u32>) -> Boundaries {
-        Boundaries { durations: Vec::from_iter(BTreeSet::from_iter(durations)), events_of_find }
+        Boundaries { durations: Vec::from_iter(durations.collect_set()), events_of_find }
     }
 }
 

@@ -7,6 +7,7 @@ use netsplit_run::branches::Branches;
 use netsplit_run::link::encode;
 use netsplit_run::program::maelstrom::{Missing, is_too_hard, missing};
 use netsplit_run::{Link, Recorded, Scenario, Session, View, open, program};
+use netsplit_text::SharedSort;
 use netsplit_text::{Bilingual, Localise, told};
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
@@ -120,7 +121,7 @@ pub fn add_runs_without_verdict(covered: &mut Covered, more: &RunsWithoutVerdict
         Some(known) => known.runs = known.runs.saturating_add(more.runs),
         None => covered.by_reason.push(more.clone()),
     }
-    covered.by_reason.sort_unstable_by_key(|it| (Reverse(it.runs), it.reason));
+    covered.by_reason.shared_sort_by_key(|it| (Reverse(it.runs), it.reason));
 }
 
 impl Covered {

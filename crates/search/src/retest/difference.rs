@@ -17,6 +17,8 @@ use netsplit_run::{Capabilities, Recorded, Session, open_to_judge, program, scri
 use netsplit_script::script::NO_MISTAKES;
 use netsplit_sim::trace::What;
 use netsplit_sim::{Bilingual, EventId, MsgId, NodeId, Shape, told};
+use netsplit_text::CollectMap;
+use netsplit_text::CollectSet;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::ControlFlow;
@@ -74,7 +76,7 @@ fn first_other_timeout(steps: &Steps, original: &Followed, changed: &Followed) -
             })
             .collect()
         };
-    let known: BTreeSet<_> = timeouts(original).into_iter().map(|(_, timeout)| timeout).collect();
+    let known: BTreeSet<_> = timeouts(original).into_iter().map(|(_, timeout)| timeout).collect_set();
     let (event, (time, node, name)) = timeouts(changed).into_iter().find(|(_, timeout)| !known.contains(timeout))?;
     let index = (0..steps.end()).rfind(|index| changed.event_of(*index).is_some_and(|it| it <= event))?;
     let is_step = changed.event_of(index) == Some(event);
@@ -125,11 +127,11 @@ fn missed(step: &Step, names: &[String]) -> Option<Bilingual> {
 /// The first message that is sent in no step, as a retry is.
 fn first_extra_message(steps: &Steps, original: &Followed, followed: &Followed) -> Option<Difference> {
     let matched: BTreeMap<EventId, usize> =
-        (0..steps.list.len()).filter_map(|index| Some((followed.event_of(index)?, index))).collect();
+        (0..steps.list.len()).filter_map(|index| Some((followed.event_of(index)?, index))).collect_map();
     let names = followed.session.names();
     let mut messages = followed.session.trace().messages_in(0..u32::MAX).map(|(_, message)| message);
     let known: BTreeSet<_> =
-        original.session.trace().messages_in(0..u32::MAX).map(|(_, it)| (it.name, it.tag.name)).collect();
+        original.session.trace().messages_in(0..u32::MAX).map(|(_, it)| (it.name, it.tag.name)).collect_set();
     let is_in_step = |event: EventId| event.index() < names.len() || matched.contains_key(&event);
     let extra = messages.find(|it| !is_in_step(it.cause) && !known.contains(&(it.name, it.tag.name)))?;
     if extra.sent > original.session.cursor().time {

@@ -19,6 +19,7 @@ use netsplit_protocols::any::Seen;
 use netsplit_run::{Capabilities, Recorded, Scenario, Session, script, sometimes};
 use netsplit_sim::trace::What;
 use netsplit_sim::{EventId, Intervention, InterventionKind, NodeId, Span};
+use netsplit_text::CollectSet;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{ControlFlow, Range};
@@ -207,7 +208,7 @@ impl Checks {
 
 /// What a run gets done before the event `end`.
 fn activities(run: &dyn Session, checks: &Checks, end: u32) -> BTreeSet<Activity> {
-    let mut done = BTreeSet::from_iter(served(run).into_iter().map(Activity::Serves));
+    let mut done = served(run).into_iter().map(Activity::Serves).collect_set();
     if !checks.words.is_empty() {
         add_changes(run, checks, 0..end, &mut done);
         done.extend(tags_of(run).next().map(|_| Activity::Sends));
@@ -238,7 +239,7 @@ fn add_changes(run: &dyn Session, checks: &Checks, events: Range<u32>, done: &mu
     let Recorded::Run(recording) = run.recorded() else { return };
     let faults = run.trace().faults().iter().filter(|fault| fault.kind != InterventionKind::Invoke);
     // A crash resets variables, and that is no work of the code.
-    let faults: BTreeSet<EventId> = faults.map(|fault| fault.event).collect();
+    let faults: BTreeSet<EventId> = faults.map(|fault| fault.event).collect_set();
     let mut states: BTreeMap<NodeId, Value> = BTreeMap::new();
     let mut first_nodes: BTreeMap<String, NodeId> = BTreeMap::new();
     recording.review(0..events.end, &mut |seen| {

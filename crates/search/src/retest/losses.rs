@@ -8,6 +8,7 @@ use crate::hunt::Covered;
 use netsplit_run::{Scenario, script, sometimes};
 use netsplit_script::{Design, SourceLine, parameter_values};
 use netsplit_sim::Trace;
+use netsplit_text::SharedSort;
 use netsplit_text::{Bilingual, Localise, told};
 use std::collections::BTreeMap;
 
@@ -97,7 +98,7 @@ pub(super) fn idle_code(before: (&Scenario, &Covered), after: (&Scenario, &Cover
             }
         }
     }
-    idle.sort_by_key(|code| (code.statement.is_some(), code.outcome.is_some(), code.line));
+    idle.shared_sort_by_key(|code| (code.statement.is_some(), code.outcome.is_some(), code.line));
     idle
 }
 

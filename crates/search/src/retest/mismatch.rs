@@ -15,6 +15,7 @@ use netsplit_run::program::held;
 use netsplit_run::{Capabilities, Scenario, Session, Tree, open_to_judge, script};
 use netsplit_script::script::NO_MISTAKES;
 use netsplit_sim::{Bilingual, Intervention, Span, told};
+use netsplit_text::CollectSet;
 use std::collections::BTreeSet;
 
 /// A run without faults plays at most this many events.
@@ -121,7 +122,7 @@ fn renamed_step(
     outcome: &Outcome,
 ) -> Option<(usize, Bilingual)> {
     let is_gone = |name: &str| before.names(name) && !after.names(name);
-    let old_tags: BTreeSet<_> = tags_of(old).chain(before.tags.clone()).collect();
+    let old_tags: BTreeSet<_> = tags_of(old).chain(before.tags.clone()).collect_set();
     let new_tags = &outcome.tags | &after.tags;
     let has_further_timer = outcome.timers.iter().any(|name| !before.names(name) && after.names(name));
     // A fix may keep a message from being sent. But if another type has come instead, it may only be renamed.

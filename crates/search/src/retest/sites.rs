@@ -9,6 +9,8 @@ use netsplit_analysis::steps::{Action, Followed, Step, Steps};
 use netsplit_run::{Recorded, Session};
 use netsplit_sim::trace::What;
 use netsplit_sim::{Condition, EventId, MsgId, MsgName, NodeId, Time};
+use netsplit_text::CollectMap;
+use netsplit_text::CollectSet;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Later differences mostly follow from the first ones.
@@ -89,7 +91,7 @@ fn compare(steps: &Steps, original: &Followed, changed: &Followed) -> Vec<Compar
     let differing = difference::all(steps, original, changed);
     let added = with_only(&added_messages(steps, original, changed), changed);
     let senders = added.iter().filter(|step| !step.sent.is_empty());
-    let sent_in: BTreeMap<EventId, _> = senders.map(|step| (step.event, step.sent.clone())).collect();
+    let sent_in: BTreeMap<EventId, _> = senders.map(|step| (step.event, step.sent.clone())).collect_map();
     let mut arrivals = added.into_iter().filter(is_added_arrival).peekable();
     let mut all = Vec::new();
     let mut time = Time::ZERO;
@@ -124,8 +126,8 @@ fn compare(steps: &Steps, original: &Followed, changed: &Followed) -> Vec<Compar
 /// the last step. Each has an event of the find, after which any message of its kind may stand for it.
 fn added_messages(steps: &Steps, original: &Followed, changed: &Followed) -> BTreeMap<MsgId, EventId> {
     let trace = changed.session.trace();
-    let known: BTreeSet<_> = original.session.trace().messages_in(0..u32::MAX).map(|(_, it)| it.tag.name).collect();
-    let taken: BTreeSet<EventId> = (0..steps.list.len()).filter_map(|index| changed.event_of(index)).collect();
+    let known: BTreeSet<_> = original.session.trace().messages_in(0..u32::MAX).map(|(_, it)| it.tag.name).collect_set();
+    let taken: BTreeSet<EventId> = (0..steps.list.len()).filter_map(|index| changed.event_of(index)).collect_set();
     let last_step = (0..steps.end()).filter_map(|index| changed.event_of(index)).max();
     let end = steps.list[steps.end()].event;
     let mut added = BTreeMap::new();
@@ -186,7 +188,7 @@ fn sites(all: &[Compared], run: &dyn Session) -> Vec<Site> {
     let trace = run.trace();
     let before_end = all.iter().take_while(|it| !matches!(it.step.action, Action::End));
     let places: BTreeMap<EventId, usize> =
-        before_end.enumerate().filter_map(|(place, it)| Some((it.event?, place))).collect();
+        before_end.enumerate().filter_map(|(place, it)| Some((it.event?, place))).collect_map();
     let mut sites = BTreeMap::new();
     recording.watch(0..trace.len(), &mut |event, world| {
         let Some((&place, row)) = places.get(&event).zip(trace.event(event)) else { return };

@@ -14,6 +14,7 @@ use netsplit_run::{Capabilities, Recorded, Scenario, Session, names};
 use netsplit_sim::digest::digest;
 use netsplit_sim::trace::What;
 use netsplit_sim::{Control, EventId, Intervention, InterventionKind, NodeId, Span, Timing, Trace};
+use netsplit_text::CollectSet;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A run with no more events stays on the clock. Its few faults say more than "any message may be late".
@@ -97,7 +98,7 @@ fn as_moves(steps: &Steps, trace: &Trace) -> Steps {
 
 /// The events that change a node's variables, or which timers it has. If a history is judged, also those that are part of it.
 fn events_with_effect(session: &dyn Session, is_settled: bool) -> BTreeSet<EventId> {
-    let mut events = BTreeSet::from_iter(session.cursor().latest());
+    let mut events = session.cursor().latest().collect_set();
     if !is_settled {
         session.each_operation(&mut |op| events.extend([op.invoked.0].into_iter().chain(op.answer.map(|it| it.0))));
     }
@@ -105,7 +106,7 @@ fn events_with_effect(session: &dyn Session, is_settled: bool) -> BTreeSet<Event
     let mut states = BTreeMap::new();
     run.watch(0..session.cursor().events, &mut |event, world| {
         let Some(node) = session.trace().event(event).and_then(|row| row.somewhere()) else { return };
-        let timers = BTreeSet::from_iter(world.timers(node).into_iter().map(|(name, ..)| name));
+        let timers = world.timers(node).into_iter().map(|(name, ..)| name).collect_set();
         let state = digest(&(serde_json::to_vec(&(world.durable(node), world.volatile(node))).ok(), timers));
         if states.insert(node, state) != Some(state) {
             events.insert(event);

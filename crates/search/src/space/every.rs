@@ -11,6 +11,7 @@ use netsplit_run::arguments::{as_tree, change_texts};
 use netsplit_run::{Scenario, Tree, exam, names, script, start_table};
 use netsplit_script::{Domain, Use, ValueUse, node_parameter, parameter_values, value_uses};
 use netsplit_sim::{Intervention, NodeId};
+use netsplit_text::SharedSort;
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 
@@ -379,7 +380,7 @@ impl<'a> Parameters<'a> {
                 sample.push(value.clone());
             }
         }
-        sample.sort();
+        sample.shared_sort();
         sample
     }
 

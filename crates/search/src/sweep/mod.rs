@@ -28,6 +28,7 @@ use netsplit_run::link::{Link, View, encode};
 use netsplit_run::model::Scenario;
 use netsplit_run::open::{open, open_to_judge};
 use netsplit_run::session::Session;
+use netsplit_text::SharedSort;
 use std::ops::Range;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
@@ -143,7 +144,7 @@ pub fn link(
     if !keeps_end {
         cut_short(&mut scenario, session.cursor().time);
     }
-    scenario.timeline.sort_by_key(|planned| planned.when);
+    scenario.timeline.shared_sort_by_key(|planned| planned.when);
     if let Some(failure) = failure.filter(|_| !as_written) {
         scenario = shrink(scenario, &failure.flaw, Scope { removes_nodes: true, ..Scope::default() }, progress);
     }
@@ -207,9 +208,9 @@ impl Sweep {
             });
         }
         let (mut report, refused, _) = shared.state.into_inner().unwrap_or_else(|poisoned| poisoned.into_inner());
-        report.failures.sort_by_key(|failure| failure.seed);
+        report.failures.shared_sort_by_key(|failure| failure.seed);
         report.failures.truncate(NAMED);
-        report.undecided.sort_unstable();
+        report.undecided.shared_sort();
         refused.map_or(Ok(report), Err)
     }
 }
@@ -250,7 +251,7 @@ impl<F: FnMut(Done) -> bool> Shared<'_, F> {
                 let stop = failure.is_some() && self.sweep.stop_at_first;
                 report.failures.extend(failure);
                 if report.failures.len() >= 2 * NAMED {
-                    report.failures.sort_by_key(|failure| failure.seed);
+                    report.failures.shared_sort_by_key(|failure| failure.seed);
                     report.failures.truncate(NAMED);
                 }
                 if !progress(report.done) || stop {

@@ -57,9 +57,7 @@ impl Draft {
 impl OwnNotes {
     /// The notes of a file, in its order. Those without a hash are tied to their moments in the run with these `moves`.
     pub fn of(file: &Notes, moves: &[Planned<Tree>]) -> OwnNotes {
-        let document = Document::read(&file.text).ok();
-        let mut top = document.and_then(|it| table(it.get(&[])?.clone())).unwrap_or_default();
-        top.remove("scenario");
+        let mut top = top_of(file);
         let mut notes: Vec<Keys> = match top.remove("note") {
             Some(Tree::List(notes)) => notes.into_iter().filter_map(table).collect(),
             _ => Vec::new(),
@@ -74,8 +72,27 @@ impl OwnNotes {
         OwnNotes { top, notes }
     }
 
+    /// What a link holds of a file. The notes that Netsplit has written for a changed rule would make it too long for a chat,
+    /// so whoever opens it writes them again ([`Notes::original_to_tell`](netsplit_run::notes::Notes::original_to_tell)).
+    pub fn for_link(file: &Notes) -> String {
+        if !file.search.as_ref().is_some_and(|search| search.is_generated) {
+            return file.text.clone();
+        }
+        let mut top = top_of(file);
+        top.retain(|key, _| !["note", "with-rule"].contains(&key.as_str()));
+        OwnNotes { top, notes: Vec::new() }.print()
+    }
+
+    /// From now on nobody could write the notes again, so links hold them.
+    fn take_over(&mut self) {
+        if let Some(Tree::Map(search)) = self.top.get_mut("search") {
+            search.remove("generated");
+        }
+    }
+
     /// Gives the run a title, or none if this is empty.
     pub fn set_title(&mut self, title: &str) {
+        self.take_over();
         self.top.remove("zh");
         self.top.remove("title");
         if !title.trim().is_empty() {
@@ -85,6 +102,7 @@ impl OwnNotes {
 
     /// Writes a note, in place of the one that is `changed`, and deletes others. Notes count from 0. An empty note is deleted, too.
     pub fn write(&mut self, draft: &Draft, changed: Option<usize>, deleted: &[usize]) {
+        self.take_over();
         let mut keys = changed.and_then(|place| self.notes.get(place)).cloned().unwrap_or_default();
         let all = std::mem::take(&mut self.notes).into_iter().enumerate();
         self.notes =
@@ -125,6 +143,14 @@ impl OwnNotes {
         }
         text
     }
+}
+
+/// The keys of a file, without `scenario`.
+fn top_of(file: &Notes) -> Keys {
+    let document = Document::read(&file.text).ok();
+    let mut top = document.and_then(|it| table(it.get(&[])?.clone())).unwrap_or_default();
+    top.remove("scenario");
+    top
 }
 
 fn table(tree: Tree) -> Option<Keys> {

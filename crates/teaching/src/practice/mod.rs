@@ -40,9 +40,10 @@ pub struct Kind {
     pub rule: Words,
     /// The address of the lesson or the run that teaches this.
     pub lesson: &'static str,
-    /// Draws an instance and plays it. Nothing if it is not worth asking, and then another is drawn.
-    pose: fn(&mut Draw) -> Option<Problem>,
 }
+
+/// Draws an instance of a kind and plays it. Nothing if it is not worth asking, and then another is drawn.
+type Pose = fn(&mut Draw) -> Option<Problem>;
 
 impl Kind {
     /// The kind of this name.
@@ -53,7 +54,8 @@ impl Kind {
     /// The problem of a seed. Nothing if no instance was worth asking, which tests have never seen.
     pub fn problem(&self, seed: u32) -> Option<Problem> {
         let mut draw = Draw::new(self.name, seed);
-        (0..MOST_ATTEMPTS).find_map(|_| (self.pose)(&mut draw))
+        let pose = kinds::POSES[KINDS.iter().position(|kind| kind == self)?];
+        (0..MOST_ATTEMPTS).find_map(|_| pose(&mut draw))
     }
 }
 

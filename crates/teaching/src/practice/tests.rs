@@ -9,7 +9,7 @@ pub(super) fn seeds() -> impl Iterator<Item = u32> {
     (0..60).chain(netsplit_sample::sample(60..500))
 }
 
-/// The instance behind each seed's problem, with that problem. `draw` and `pose` are the two halves of the kind's `pose`.
+/// The instance behind each seed's problem, with that problem. `draw` and `pose` are the two halves of the kind's `POSE`.
 pub(super) fn instances<T>(
     kind: &Kind,
     draw: impl Fn(&mut Draw) -> Option<T>,

@@ -10,6 +10,7 @@ use netsplit_run::{Recorded, Session};
 use netsplit_sim::digest::digest;
 use netsplit_sim::draw::Dice;
 use netsplit_sim::{MsgName, NodeId, Seed};
+use netsplit_text::SharedSort;
 use std::collections::BTreeMap;
 
 /// So many orders are tried at random before all are gone through.
@@ -61,12 +62,12 @@ impl Configuration {
     /// The messages to choose from, the oldest first: alike ones once.
     pub fn letters(&self) -> Vec<(MsgName, u64)> {
         let mut letters = self.world.letters();
-        letters.sort_unstable_by_key(|(name, _)| (name.nth, name.from, name.to, name.copy));
+        letters.shared_sort_by_key(|(name, _)| (name.nth, name.from, name.to, name.copy));
         letters
     }
     fn key(&self) -> u64 {
         let mut contents: Vec<u64> = self.world.letters().into_iter().map(|(_, content)| content).collect();
-        contents.sort_unstable();
+        contents.shared_sort();
         digest(&(self.world.states(), contents))
     }
     /// What comes of delivering a message.

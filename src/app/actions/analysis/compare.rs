@@ -2,6 +2,7 @@
 
 use crate::app::actions::playing::{edit, run};
 use crate::app::handle::App;
+use crate::app::handle::with_tools;
 use crate::app::state::State;
 use crate::app::state::analysis::comparison::{ComparisonState, MOST};
 use crate::app::state::editor::program::{Pending, digest};
@@ -39,8 +40,10 @@ pub(crate) fn begin(app: &App, number: u32) {
 pub(crate) fn restore(app: &App, link: &Link) {
     let is_there = |number: &u32| app.state().run.branches().get(*number).is_some();
     if let Some(number) = link.view.compared.filter(is_there) {
-        begin(app, number);
-        app.stage().borrow_mut().show_whole();
+        with_tools!(|app, number: u32| {
+            begin(app, number);
+            app.stage().borrow_mut().show_whole();
+        });
     }
 }
 

@@ -3,6 +3,7 @@
 use crate::app::actions::playing::run;
 use crate::app::browser;
 use crate::app::handle::App;
+use crate::app::handle::with_tools;
 use crate::app::state::State;
 use crate::app::state::analysis::why::{Autoplay, InterruptedStory, Rewound, Why};
 use crate::app::state::playing::run::MOST_AT_ONCE;
@@ -30,21 +31,23 @@ const SAVED_INSTEAD: Words = words(
 
 /// Shows the story of a violated invariant or consistency model.
 pub(crate) fn open(app: &App, name: &'static str) {
-    app.change(|state| {
-        state.run.set_playing(false);
-        if state.why_state.why().and_then(Why::failure) != Some(name) {
-            state.why_state.ask_of(&state.run, name);
-        }
-        if let Some(why) = state.why_state.why().filter(|why| state.run.cursor() < why.at) {
-            state.run.return_to(why.at);
-        }
-        state.why_state.set_shown(false);
-        (state.compared, state.run.editing) = (None, false);
-        state.ui.uncover_run();
-        state.ui.leave_comparison();
-        state.ui.show_story();
+    with_tools!(|app, name: &'static str| {
+        app.change(|state| {
+            state.run.set_playing(false);
+            if state.why_state.why().and_then(Why::failure) != Some(name) {
+                state.why_state.ask_of(&state.run, name);
+            }
+            if let Some(why) = state.why_state.why().filter(|why| state.run.cursor() < why.at) {
+                state.run.return_to(why.at);
+            }
+            state.why_state.set_shown(false);
+            (state.compared, state.run.editing) = (None, false);
+            state.ui.uncover_run();
+            state.ui.leave_comparison();
+            state.ui.show_story();
+        });
+        focus_later(PANEL);
     });
-    focus_later(PANEL);
 }
 
 /// Closes the story, and stops a search for it.

@@ -8,6 +8,7 @@ use crate::app::actions::shell::{link, view};
 use crate::app::browser;
 use crate::app::browser::site_files;
 use crate::app::handle::App;
+use crate::app::handle::with_tools;
 use crate::app::state::State;
 use crate::app::state::editor::code::FIELD;
 use crate::app::state::editor::program::{Pending, digest};
@@ -111,7 +112,7 @@ pub(crate) fn rerun(app: &App) {
 /// Runs what was just typed, without waiting for the pause.
 pub(crate) fn run_pending(app: &App) {
     if app.state().editor.is_pending() {
-        rerun(app);
+        with_tools!(|app| rerun(app));
     }
 }
 

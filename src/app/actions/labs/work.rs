@@ -9,6 +9,7 @@ use crate::app::state::labs::sites::{self, Part, Site};
 use crate::app::state::labs::work::{self, Amounts, Deletion, Loaded, Work, begins_work};
 use crate::app::state::shell::ui::Place;
 use crate::locale::ErrorMessage;
+use netsplit_parts::later;
 use netsplit_text::{Bilingual, Localise, Words, told, words};
 use web_sys::File;
 
@@ -96,7 +97,8 @@ pub(crate) fn is_refused() -> bool {
 pub(crate) fn put_away(app: &App) {
     work::store_again();
     browser::keep_unstored_in_tab();
-    own_notes::keep_form(app);
+    // Until the tools are there, a stored form has not been opened again, and must stay.
+    later!(|app: &App| { own_notes::keep_form(app) });
 }
 
 /// Takes back the work that the browser had refused to store before a reload.

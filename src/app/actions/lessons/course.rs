@@ -3,6 +3,7 @@
 use crate::app::actions::shell::dialog;
 use crate::app::browser;
 use crate::app::handle::App;
+use crate::app::handle::with_tools;
 use crate::app::state::lessons::course::{Listing, order_to_continue};
 use crate::app::state::lessons::progress;
 use crate::app::state::shell::ui::{Dialog, Shelf};
@@ -52,13 +53,15 @@ pub(crate) fn show(app: &App) {
 
 /// Goes on to the item with this index. If its section has an opening and begins with it, the opening comes first.
 pub(crate) fn enter(app: &App, index: usize) {
-    if !app.state().course.listing.has_opening_before(index) {
-        return open_item(app, index);
-    }
-    app.change(|state| state.course.announced = Some(index));
-    dialog::close(app, Dialog::Gallery);
-    dialog::open(app, Dialog::Opening);
-    browser::focus(BEGIN);
+    with_tools!(|app, index: usize| {
+        if !app.state().course.listing.has_opening_before(index) {
+            return open_item(app, index);
+        }
+        app.change(|state| state.course.announced = Some(index));
+        dialog::close(app, Dialog::Gallery);
+        dialog::open(app, Dialog::Opening);
+        browser::focus(BEGIN);
+    });
 }
 
 /// Opens the item with this index.
@@ -76,21 +79,24 @@ fn go_to_fragment(app: &App, fragment: &str) {
 
 /// Opens the next item that is not done, or else the list.
 pub(crate) fn go_on(app: &App) {
-    let (listing, entered) = (app.state().course.listing.clone(), app.state().course.entered);
-    let finding = async move {
-        for index in order_to_continue(listing.entries.len(), entered).filter(|index| listing.address(*index).is_some())
-        {
-            let entry = &listing.entries[index];
-            // The list says what is wrong with a file.
-            if !entry.load().await.ok()?.is_done(&entry.fragment) {
-                return Some(index);
+    with_tools!(|app| {
+        let (listing, entered) = (app.state().course.listing.clone(), app.state().course.entered);
+        let finding = async move {
+            for index in
+                order_to_continue(listing.entries.len(), entered).filter(|index| listing.address(*index).is_some())
+            {
+                let entry = &listing.entries[index];
+                // The list says what is wrong with a file.
+                if !entry.load().await.ok()?.is_done(&entry.fragment) {
+                    return Some(index);
+                }
             }
-        }
-        None
-    };
-    let load = app.load(finding, |app, index| match index {
-        Some(index) => enter(app, index),
-        None => show(app),
+            None
+        };
+        let load = app.load(finding, |app, index| match index {
+            Some(index) => enter(app, index),
+            None => show(app),
+        });
+        app.change(|state| state.course.next_item = load);
     });
-    app.change(|state| state.course.next_item = load);
 }

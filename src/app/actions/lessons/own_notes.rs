@@ -7,16 +7,19 @@ use crate::app::actions::analysis::compare;
 use crate::app::actions::playing::run;
 use crate::app::actions::shell::{dialog, link, view};
 use crate::app::handle::App;
+use crate::app::handle::with_tools;
 use crate::app::state::lessons::note_form::{Entries, NoteForm};
 use crate::app::state::playing::run::CurrentRun;
+use crate::app::state::searches::told_find;
 use crate::app::state::shell::ui::{Dialog, Place, Ui};
 use crate::locale::ErrorMessage;
 use netsplit_run::file::FileError;
 use netsplit_run::file::document::Document;
-use netsplit_run::{Link, Tree};
+use netsplit_run::{Link, Scenario, Tree};
 use netsplit_teaching::lesson::notes::Notes;
 use netsplit_teaching::lesson::{OwnNotes, notes};
 use netsplit_text::{Words, words};
+use std::rc::Rc;
 
 /// The name of the open form in the tab's storage.
 const FORM: &str = "note-form";
@@ -153,10 +156,45 @@ pub(crate) fn follow_link(app: &App, text: &str, link: Option<&Link>, first: usi
         return Err(LACKS_RUN.into());
     }
     let file = notes::read(text, link.map(|link| &link.scenario))?;
-    let Some(link) = link else { return show_file(app, &file, first) };
+    match (link, file.original_to_tell()) {
+        (None, _) => show_file(app, &file, first),
+        (Some(link), None) => show_link(app, OwnNotes::of(&file, &link.interventions).print(), link, first),
+        (Some(link), Some(original)) => {
+            let link = link.clone();
+            with_tools!(|app, file: Notes, original: Scenario, link: Link, first: usize| {
+                tell_again(app, file, original, link, first);
+            });
+            Ok(())
+        }
+    }
+}
+
+/// Opens a changed rule's find, once it has the notes that its link has left out.
+fn tell_again(app: &App, file: Notes, original: Scenario, link: Link, first: usize) {
+    // Every move in the open find has made an entry in the browser's history.
+    let is_same = |own: &&Rc<Notes>| own.scenario == file.scenario && OwnNotes::for_link(own) == file.text;
+    let known = app.state().run.own_notes().filter(is_same).map(|own| own.text.clone());
+    let find = link.scenario.clone();
+    let writing = async move {
+        match known {
+            Some(text) => Ok(Some(text)),
+            None => told_find::write_notes(find, original).await.map_err(ErrorMessage::from),
+        }
+    };
+    app.open_when_loaded(writing, move |app, text| {
+        // If the run no longer fails, it opens without notes, and says that it differs.
+        let file = text.map_or(Ok(file), |text| notes::read(&text, Some(&link.scenario)))?;
+        // They are about the find itself, whatever moves somebody has made since.
+        show_link(app, OwnNotes::of(&file, &[]).print(), &link, first)?;
+        run::play_if_embedded(app);
+        Ok(())
+    });
+}
+
+fn show_link(app: &App, notes: String, link: &Link, first: usize) -> Result<(), ErrorMessage> {
     run::follow(app, link)?;
     let latest = app.address().borrow().latest_notes();
-    set(app, latest.unwrap_or_else(|| OwnNotes::of(&file, &link.interventions).print()))?;
+    set(app, latest.unwrap_or(notes))?;
     if app.address().borrow().is_revisited() {
         app.change(|state| state.run.set_reading(link.view.is_reading));
         compare::restore(app, link);

@@ -3,6 +3,7 @@
 use super::run;
 use crate::app::actions::shell::link;
 use crate::app::handle::App;
+use crate::app::handle::with_tools;
 use crate::app::state::playing::replaced_run::{self, REMEMBERED, ReplacedRun};
 use crate::app::state::playing::run::{CurrentRun, Standing};
 use crate::app::state::shell::ui::Place;
@@ -34,6 +35,11 @@ pub(crate) fn set_on(app: &App, editing: bool) {
 
 /// Changes the network. What is wrong with that is told where it was done.
 pub(crate) fn change(app: &App, change: &Change) {
+    let change = change.clone();
+    with_tools!(|app, change: Change| apply(app, &change));
+}
+
+fn apply(app: &App, change: &Change) {
     let (scenario, interventions, selection) = {
         let state = app.state();
         let run = &state.run;

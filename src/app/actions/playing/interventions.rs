@@ -4,6 +4,7 @@ use super::{edit, run};
 use crate::app::actions::shell::{link, view};
 use crate::app::browser;
 use crate::app::handle::App;
+use crate::app::handle::with_tools;
 use crate::app::state::State;
 use crate::app::state::lessons::lesson::Task;
 use crate::app::state::playing::context_actions::Act;
@@ -62,13 +63,7 @@ pub(crate) fn act(app: &App, act: &Act) {
                 app.show_error(Place::Intervention, reason);
             }
         }
-        Act::WhyRole(node) => app.change(|State { run, why_state, ui, .. }| {
-            run.set_playing(false);
-            run.select(Some(Selection::Node(*node)));
-            let path = vec![TreeStep::Key("role".to_owned())];
-            why_state.ask(run, *node, StateField { durable: false, path });
-            ui.show(Detail::Thing);
-        }),
+        &Act::WhyRole(node) => with_tools!(|app, node: NodeId| ask_why_role(app, node)),
         Act::Inspect => app.change(|state| {
             state.ui.menu = None;
             // A message would arrive while it is being read.
@@ -86,6 +81,16 @@ pub(crate) fn act(app: &App, act: &Act) {
             state.ui.form = Some(*form);
         }),
     }
+}
+
+fn ask_why_role(app: &App, node: NodeId) {
+    app.change(|State { run, why_state, ui, .. }| {
+        run.set_playing(false);
+        run.select(Some(Selection::Node(node)));
+        let path = vec![TreeStep::Key("role".to_owned())];
+        why_state.ask(run, node, StateField { durable: false, path });
+        ui.show(Detail::Thing);
+    });
 }
 
 /// Interferes with the run. What is wrong with that is told where it was done.

@@ -4,6 +4,7 @@ use super::{by_hand, edit, interventions, run};
 use crate::app::actions::analysis::compare;
 use crate::app::actions::lessons::{lesson, practice};
 use crate::app::handle::App;
+use crate::app::handle::with_tools;
 use crate::app::stage::{Board, Gesture};
 use crate::app::state::lessons::lesson_action;
 use crate::app::state::shell::ui::{Inspector, Menu};
@@ -122,7 +123,7 @@ fn handle_gesture(app: &App, board: Board, gesture: Gesture, event: &MouseEvent)
 fn click(app: &App, board: Board, thing: Option<Thing>, event: &MouseEvent) {
     if app.state().is_posed() {
         if let Some(Thing::Node(node)) = thing {
-            practice::pick_at(app, Spot::Node(node));
+            with_tools!(|app, node: NodeId| practice::pick_at(app, Spot::Node(node)));
         }
         return;
     }
@@ -146,7 +147,9 @@ fn click(app: &App, board: Board, thing: Option<Thing>, event: &MouseEvent) {
         }
     }
     match (board, thing) {
-        (Board::Cluster, Some(Thing::Node(node))) if picks(node) => lesson::pick(app, node),
+        (Board::Cluster, Some(Thing::Node(node))) if picks(node) => {
+            with_tools!(|app, node: NodeId| lesson::pick(app, node))
+        }
         (Board::Cluster, Some(Thing::Node(node))) if shift || app.state().run.gathering => {
             app.change(|state| state.run.gather(node));
         }

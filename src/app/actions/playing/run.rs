@@ -2,7 +2,7 @@
 
 use super::drawing_warnings;
 use crate::app::actions::shell::{link, view};
-use crate::app::browser;
+use crate::app::browser::{self, RunStorage};
 use crate::app::handle::App;
 use crate::app::state::lessons::left_lesson::LeftLesson;
 use crate::app::state::lessons::practice::PracticeState;
@@ -13,6 +13,7 @@ use crate::app::state::searches::hunt::HuntState;
 use crate::app::state::shell::settings;
 use crate::app::state::shell::ui::{Detail, Place, Text, was_open};
 use crate::locale::{ErrorMessage, word};
+use netsplit_parts::later;
 use netsplit_run::link::Diagram;
 use netsplit_run::sandbox::is_sandbox;
 use netsplit_run::{Cursor, Link, Scenario, Selection, Session, Unplayable};
@@ -91,7 +92,11 @@ pub(crate) fn replace(app: &App, run: CurrentRun, playing: bool) {
             state.run.selection.take_if(|it| matches!(it, Selection::Event(_)));
         }
         if state.hides_answers() {
-            state.practice = PracticeState::of_drawing(&state.run, storage);
+            let run = &state.run;
+            let posed = later!(|run: &CurrentRun, storage: RunStorage| -> Option<PracticeState> {
+                PracticeState::of_drawing(run, storage)
+            });
+            state.practice = posed.flatten();
         }
         state.ui.menu = None;
         state.ui.form = None;
@@ -166,6 +171,13 @@ pub(crate) fn follow(app: &App, link: &Link) -> Result<(), Unplayable> {
         drawing_warnings::show(app);
     }
     Ok(())
+}
+
+/// Whoever reads the page around a frame sees its run play. Browsers give no frames to what is out of sight.
+pub(crate) fn play_if_embedded(app: &App) {
+    if app.state().ui.embedded && !app.address().borrow().is_unanswered() {
+        app.change(|state| state.run.set_playing(!browser::wants_calm()));
+    }
 }
 
 /// Lets a run fill the diagram if it plays for less than a second. Many finds are that short.

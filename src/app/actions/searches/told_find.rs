@@ -9,9 +9,8 @@ use crate::app::state::playing::run::CurrentRun;
 use crate::app::state::searches::told_find::{Change, FindSearch};
 use crate::app::state::shell::guide::LEAD;
 use crate::app::state::shell::ui::{Detail, Place};
-use crate::worker::notes_without_find;
 use netsplit_analysis::Conclusion;
-use netsplit_analysis::why::mistake_in_moments;
+use netsplit_analysis::why::{mistake_in_moments, notes_without_find};
 use netsplit_run::Scenario;
 use netsplit_teaching::address::Address;
 

@@ -22,6 +22,7 @@ pub(crate) fn id(dialog: Dialog) -> &'static str {
         Dialog::Program => "program",
         Dialog::Save => "save",
         Dialog::Share => "share",
+        Dialog::MovingPicture => "moving-picture",
         Dialog::Note => "note-form",
         Dialog::Opening => "course-opening",
     }
@@ -49,6 +50,8 @@ pub(crate) fn close(app: &App, dialog: Dialog) {
 
 /// Lays a dialog over the page.
 pub(crate) fn open(app: &App, dialog: Dialog) {
-    app.change_ui(|ui| ui.dialog = Some(dialog));
-    show(dialog);
+    app.once_loaded(move |app| {
+        app.change_ui(|ui| ui.dialog = Some(dialog));
+        show(dialog);
+    });
 }

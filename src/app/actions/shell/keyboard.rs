@@ -2,6 +2,7 @@
 
 use crate::app::browser;
 use crate::app::handle::App;
+use crate::app::handle::with_tools;
 use crate::app::state::shell::command::Command;
 use crate::app::state::shell::guide::Guide;
 use crate::app::state::shell::ui::Dialog;
@@ -18,6 +19,7 @@ pub(crate) fn listen(app: &App) {
     let (pressed, app) = (by_pointer.clone(), app.clone());
     browser::listen(&browser::window(), "pointerdown", move |_: web_sys::Event| pressed.set(true));
     browser::listen(&browser::window(), "keydown", move |event: KeyboardEvent| {
+        let app = &app;
         browser::set_root_attribute("data-keys", Some(""));
         if event.key() == "Tab" {
             by_pointer.set(false);
@@ -26,16 +28,18 @@ pub(crate) fn listen(app: &App) {
         let is_building = app.state().ui.dialog == Some(Dialog::Builder) && !event.default_prevented();
         if let Some(key) = undo_key(&event).filter(|_| is_building) {
             event.prevent_default();
-            return app.change(|state| match key {
-                UndoKey::Undo => state.builder.undo(),
-                UndoKey::Redo => state.builder.redo(),
+            return with_tools!(|app, key: UndoKey| {
+                app.change(|state| match key {
+                    UndoKey::Undo => state.builder.undo(),
+                    UndoKey::Redo => state.builder.redo(),
+                });
             });
         }
-        if let Some(command) = heard(&app, &event, by_pointer.get()) {
+        if let Some(command) = heard(app, &event, by_pointer.get()) {
             event.prevent_default();
             // Whoever holds a key down goes on and on, but does not turn something on and off.
             if command.goes_on() || !event.repeat() {
-                command.run(&app);
+                command.run(app);
             }
         }
     });

@@ -14,6 +14,7 @@ use netsplit_run::View;
 use netsplit_run::link::lesson::with_moves;
 use netsplit_run::link::{LONGEST_LINK, lesson};
 use netsplit_teaching::address::Address;
+use netsplit_teaching::lesson::OwnNotes;
 
 /// The link to the run as it stands.
 pub(crate) fn compose(app: &App) -> Encoded {
@@ -64,7 +65,7 @@ fn fragment(app: &App) -> Option<Encoded> {
     }
     match run.own_notes() {
         Some(own) if !run.is_own_with_rule() => {
-            Some(compose(app).map(|run| with_moves(&lesson::encode(&own.text), run)))
+            Some(compose(app).map(|run| with_moves(&lesson::encode(&OwnNotes::for_link(own)), run)))
         }
         // With the rule on, the address stays that of the failure, which leads here.
         Some(_) if run.session().interventions().is_empty() => None,
@@ -96,6 +97,7 @@ pub(crate) fn push_fragment(app: &App, fragment: &str) {
 /// The address asks for something else than what is open, so that stops.
 pub(crate) fn wait_for(app: &App, fragment: &str) {
     app.address().borrow_mut().adopt(fragment);
+    app.take_waiting();
     app.change(|state| {
         state.run.set_playing(false);
         state.hunt.stop();

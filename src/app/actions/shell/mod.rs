@@ -3,6 +3,7 @@
 pub(crate) mod dialog;
 pub(crate) mod keyboard;
 pub(crate) mod link;
+pub(crate) mod parts;
 pub(super) mod show;
 pub(crate) mod site_file;
 pub(crate) mod view;

@@ -7,18 +7,23 @@ use crate::app::actions::labs::open_lab;
 use crate::app::actions::lessons::{chapter, course, lesson, own_notes, practice, theory};
 use crate::app::actions::playing::run;
 use crate::app::browser;
+use crate::app::browser::parts;
 use crate::app::handle::App;
 use crate::app::state::editor::program::WantedRun;
 use crate::app::state::gallery::front_page;
 use crate::app::state::lessons::course::Listing;
 use crate::app::state::lessons::lesson::LessonFile;
+use crate::app::state::playing::replaced_run;
 use crate::app::state::playing::run::CurrentRun;
 use crate::app::state::shell::address;
 use crate::app::state::shell::ui::{Dialog, Place, Shelf, Ui};
 use crate::locale::{ErrorMessage, word};
+use netsplit_parts::later;
 use netsplit_protocols::About;
-use netsplit_run::{Capabilities, catalogue, file, gallery};
+use netsplit_run::drawing::is_drawing;
+use netsplit_run::{Capabilities, Link, Scenario, catalogue, file, gallery};
 use netsplit_teaching::address::{Address, AddressError, List};
+use netsplit_teaching::lesson::notes;
 
 /// Whether the address asks for the front page.
 pub(crate) fn is_front_page() -> bool {
@@ -67,12 +72,32 @@ pub(crate) fn open_address_again(app: &App) {
     if is_front_page() {
         return open_front_page(app);
     }
-    if let Err(reason) =
-        address::read(&fragment).map_err(ErrorMessage::from).and_then(|(address, step)| open(app, address, step))
-    {
+    let read = address::read(&fragment);
+    if !parts::has_tools() && !read.as_ref().is_ok_and(|(address, _)| opens_without_tools(app, address)) {
+        return; // It is opened again when they have arrived.
+    }
+    if let Err(reason) = read.map_err(ErrorMessage::from).and_then(|(address, step)| open(app, address, step)) {
         dialog::close(app, Dialog::Program);
         app.show_error(Place::Address, reason);
     }
+}
+
+/// Whether an address asks for a run that the first part of the page can show, with the protocols that it has.
+fn opens_without_tools(app: &App, address: &Address) -> bool {
+    let is_plain = |scenario: &Scenario| catalogue::is_loaded(&scenario.protocol) && !is_drawing(scenario);
+    let is_plain_link = |link: &Link| is_plain(&link.scenario) && link.view.compared.is_none();
+    let is_plain_run = match address {
+        Address::Scenario(name) => gallery::find(name).as_ref().is_some_and(is_plain),
+        Address::Link(link) => is_plain_link(link),
+        // A worker writes the notes that a link has left out.
+        Address::Notes(text, Some(link)) => {
+            is_plain_link(link)
+                && notes::read(text, Some(&link.scenario)).is_ok_and(|it| it.original_to_tell().is_none())
+        }
+        _ => false,
+    };
+    // The runs that *Undo* leads back to may be of any protocol.
+    is_plain_run && !replaced_run::are_stored(app.run_storage())
 }
 
 /// Goes to an address, with a new entry in the browser's history.
@@ -97,8 +122,7 @@ fn open(app: &App, address: Address, step: usize) -> Result<(), ErrorMessage> {
         dialog::close(app, Dialog::Program);
     }
     match address {
-        Address::Link(link) if needs_runtime => program::open_run(app, WantedRun::Link(link)),
-        Address::Link(link) => {
+        Address::Link(link) if !needs_runtime => {
             run::follow(app, &link)?;
             crate::app::actions::analysis::compare::restore(app, &link);
             own_notes::restore(app)?;
@@ -109,6 +133,21 @@ fn open(app: &App, address: Address, step: usize) -> Result<(), ErrorMessage> {
             own_notes::restore(app)?;
         }
         Address::Notes(text, link) => own_notes::follow_link(app, &text, link.as_deref(), step)?,
+        _ => {
+            let opened = later!(|app: &App, address: Address, step: usize| -> Result<(), ErrorMessage> {
+                open_with_tools(app, address, step)
+            });
+            opened.transpose()?;
+        }
+    }
+    Ok(())
+}
+
+fn open_with_tools(app: &App, address: Address, step: usize) -> Result<(), ErrorMessage> {
+    match address {
+        // Only the run of a program comes here.
+        Address::Link(link) => program::open_run(app, WantedRun::Link(link)),
+        Address::Scenario(_) | Address::Notes(..) => unreachable!("`open` has opened it"),
         Address::Theory(page) => theory::open(app, page, 0)?,
         Address::Course => open_own_course(app),
         Address::List(list) => open_list(app, list),

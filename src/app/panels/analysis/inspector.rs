@@ -11,6 +11,7 @@ use crate::app::panels::playing::lists::nodes;
 use crate::app::panels::searches::find::Find;
 use crate::app::panels::trouble;
 use crate::app::panels::widgets::controls::{Tab, tabs};
+use crate::app::panels::widgets::parts::{self, tool_html};
 use crate::app::state::shell::ui::{Detail, Inspector, Place};
 use crate::locale::{Words, word};
 use yew::prelude::*;
@@ -48,7 +49,9 @@ pub(crate) fn inspector(app: &App) -> Html {
         <aside class="inspector" id="panel-inspector" aria-label={name}>
             <div class="panel-head">{ tabs(name, &choices, current, choose) }</div>
             { trouble(app, Place::Intervention) }
-            <div class="panel-body" id="inspector-page" role="tabpanel" tabindex="0" aria-label={name}>{ page(app, current) }</div>
+            <div class="panel-body" id="inspector-page" role="tabpanel" tabindex="0" aria-label={name}>
+                { tool_html!(|app, current: Detail| page(app, current)).unwrap_or_else(|| parts::status(app)) }
+            </div>
         </aside>
     }
 }

@@ -103,13 +103,15 @@ fn course_button(app: &App) -> Html {
 }
 
 fn rule_button(app: &App) -> Html {
-    let onclick = act(app, |app| {
-        // By its address, so that the browser's Back returns to the front page.
-        let script = changed_rule::original(app.state().run.session().scenario());
-        script.into_iter().for_each(|script| visit::go_to_fragment(app, &script.name));
-        Command::ChangeRule.run(app);
-    });
+    let onclick = act(app, |app| app.once_loaded(change_rule));
     html! { <button type="button" class="button" data-action="open-rules" {onclick}>{ app.say(word::CHANGE_RULE) }</button> }
+}
+
+fn change_rule(app: &App) {
+    // By its address, so that the browser's Back returns to the front page.
+    let script = changed_rule::original(app.state().run.session().scenario());
+    script.into_iter().for_each(|script| visit::go_to_fragment(app, &script.name));
+    Command::ChangeRule.run(app);
 }
 
 /// It opens the gallery's search on Enter. To move the focus at the first letter would break the input of Chinese.

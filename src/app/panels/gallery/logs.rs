@@ -7,6 +7,7 @@ use crate::app::actions::shell::dialog::{self, close};
 use crate::app::browser;
 use crate::app::browser::file_errors::{too_large, unreadable};
 use crate::app::handle::App;
+use crate::app::handle::with_tools;
 use crate::app::icons::Icon;
 use crate::app::panels::use_app;
 use crate::app::panels::widgets::controls::button;
@@ -243,11 +244,12 @@ pub(crate) fn listen_for_drops(app: &App) {
             return; // Somebody has taken it.
         }
         event.prevent_default();
-        match &browser::files(event.data_transfer().and_then(|data| data.files()))[..] {
-            all @ [first, _, ..] if program::takes(&app, first) => program::open_files(&app, all.to_vec()),
-            [first, ..] => work::load_or(&app, first.clone(), open_dropped),
+        let (app, files) = (&app, browser::files(event.data_transfer().and_then(|data| data.files())));
+        with_tools!(|app, files: Vec<File>| match &files[..] {
+            all @ [first, _, ..] if program::takes(app, first) => program::open_files(app, all.to_vec()),
+            [first, ..] => work::load_or(app, first.clone(), open_dropped),
             [] => {}
-        }
+        });
     });
 }
 

@@ -4,6 +4,7 @@ use super::course::ways;
 use crate::app::actions::lessons::notes;
 use crate::app::actions::searches::{break_rule, change_rule};
 use crate::app::handle::App;
+use crate::app::handle::with_tools;
 use crate::app::icons::Icon;
 use crate::app::panels::analysis::badge;
 use crate::app::panels::playing::{description, to_try};
@@ -81,9 +82,9 @@ fn try_again(app: &App) -> Html {
     let state = app.state();
     let (label, onclick) = match state.run.capabilities().can_edit_source {
         _ if state.ui.is_bare() => return Html::default(),
-        true => (EDIT_AGAIN, act(app, change_rule::edit_again)),
+        true => (EDIT_AGAIN, act(app, |app| with_tools!(|app| change_rule::edit_again(app)))),
         false if !state.run.about().has_rules() => return Html::default(),
-        false => (OTHER_RULES, act(app, break_rule::open)),
+        false => (OTHER_RULES, act(app, |app| with_tools!(|app| break_rule::open(app)))),
     };
     html! { <button type="button" class="button" data-action="edit-again" {onclick}>{ app.say(label) }</button> }
 }
@@ -215,7 +216,7 @@ fn outcome(app: &App, is_over: bool) -> Html {
                 { side_way(app.say(EVERY_STEP), "every-step", act(app, notes::show_every_step)) }
             }
             if let Some(label) = with_rule.filter(|_| !is_over) { { side_way(label, "with-rule", act(app, notes::switch_rule)) } }
-            if offers_rule_change { { side_way(app.say(word::CHANGE_RULE), "to-rules", act(app, change_rule::open)) } }
+            if offers_rule_change { { side_way(app.say(word::CHANGE_RULE), "to-rules", act(app, |app| with_tools!(|app| change_rule::open(app)))) } }
             if leads_to_rule && is_answer_ahead(&state) { { side_way(app.say(ANSWER), "answer", act(app, notes::next)) } }
             if let Some((label, action, onclick)) = next { { side_way(&label, action, onclick) } }
             if is_told && (leads_to_rule || !is_led) { { ways::aside(app) } }

@@ -7,6 +7,7 @@ use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::panels::trouble;
 use crate::app::panels::widgets::controls::{act, on_command};
+use crate::app::panels::widgets::parts::{self, tool_html};
 use crate::app::state::playing::run::CurrentRun;
 use crate::app::state::shell::command::Command;
 use crate::app::state::shell::guide::Guide;
@@ -55,15 +56,7 @@ pub(crate) fn line(app: &App) -> Html {
         return Html::default();
     }
     if is_sandbox(state.run.session().scenario()) {
-        return html! {
-            <>
-                { trouble(app, Place::Network) }
-                <Setup key={state.run.about().name}>
-                    <span aria-hidden="true">{ app.say(NODES) }</span>
-                    { for state.run.about().parts.iter().enumerate().map(|(number, part)| stepper(app, number, part)) }
-                </Setup>
-            </>
-        };
+        return tool_html!(|app| setup(app)).unwrap_or_else(|| parts::status(app));
     }
     let Some(said) = takeover(&state.run).filter(|_| state.guide() != Some(Guide::Description)) else {
         return Html::default();
@@ -73,6 +66,19 @@ pub(crate) fn line(app: &App) -> Html {
             <span role="status">{ app.say(said) }</span>
             <button type="button" class="link" data-action="restore-plan" onclick={act(app, interventions::restore_plan)}>{ app.say(RESTORE) }</button>
         </div>
+    }
+}
+
+fn setup(app: &App) -> Html {
+    let state = app.state();
+    html! {
+        <>
+            { trouble(app, Place::Network) }
+            <Setup key={state.run.about().name}>
+                <span aria-hidden="true">{ app.say(NODES) }</span>
+                { for state.run.about().parts.iter().enumerate().map(|(number, part)| stepper(app, number, part)) }
+            </Setup>
+        </>
     }
 }
 

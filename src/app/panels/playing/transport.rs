@@ -7,6 +7,7 @@ use crate::app::icons::{Icon, icon};
 use crate::app::panels::lessons::note_form;
 use crate::app::panels::searches::find::breaks_on;
 use crate::app::panels::widgets::controls::on_command;
+use crate::app::panels::widgets::parts::tool_html;
 use crate::app::stage::Board;
 use crate::app::state::playing::describe;
 use crate::app::state::shell::address;
@@ -71,7 +72,7 @@ fn keys(app: &App, is_playing: bool, has_steps: bool) -> Html {
 fn count(app: &App) -> Html {
     let state = app.state();
     let events = state.ui.language.pick(word::event_count(state.run.cursor().events));
-    html! { <span class="count">{ breaks_on(app) }if !state.is_figure_only() { { events } }</span> }
+    html! { <span class="count">{ for tool_html!(|app| breaks_on(app)) }if !state.is_figure_only() { { events } }</span> }
 }
 
 /// The whole run at a glance, as a slider for the keyboard, or else the moves by hand.

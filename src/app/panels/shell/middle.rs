@@ -9,6 +9,7 @@ use crate::app::panels::analysis::assumptions;
 use crate::app::panels::analysis::why::{evidence, open_why};
 use crate::app::panels::lessons::note_form;
 use crate::app::panels::lessons::practice::tags;
+use crate::app::panels::playing::drawing::DrawingPanel;
 use crate::app::panels::playing::inboxes::{Inboxes, common_moves};
 use crate::app::panels::playing::network::network;
 use crate::app::panels::playing::reasons::Reasons;
@@ -17,6 +18,7 @@ use crate::app::panels::playing::transport::pointer;
 use crate::app::panels::playing::{diagram, picture_switch, to_try};
 use crate::app::panels::widgets::controls::{button, icon_button, on_command};
 use crate::app::panels::widgets::divider::{Divider, Split};
+use crate::app::panels::widgets::parts::{self, tool_html};
 use crate::app::panels::{trouble, use_app};
 use crate::app::stage::Board;
 use crate::app::state::analysis::comparison::name_of_number;
@@ -27,6 +29,7 @@ use crate::app::state::shell::ui::Place;
 use crate::locale::{Language, word};
 use netsplit_analysis::flaws::TEST_PASSES;
 use netsplit_draw::Axis;
+use netsplit_parts::later;
 use netsplit_protocols::picture::PictureKind;
 use netsplit_run::Selection;
 use netsplit_run::link::{Diagram, Middle};
@@ -44,7 +47,7 @@ const MOST_CUT: usize = 12;
 pub(crate) fn middle(app: &App) -> Html {
     let state = app.state();
     if state.is_posed() {
-        return of_problem(app);
+        return tool_html!(|app| of_problem(app)).unwrap_or_default();
     }
     let (run, language) = (&state.run, state.ui.language);
     let bare = state.ui.is_bare();
@@ -58,11 +61,11 @@ pub(crate) fn middle(app: &App) -> Html {
             { trouble(app, Place::Link) }
             { trouble(app, Place::Drawing) }
             { trouble(app, Place::Moments) }
-            { crate::app::panels::editor::program::notice(app) }
+            { for tool_html!(|app| crate::app::panels::editor::program::notice(app)) }
             if filled != Middle::SpaceTime || is_diagram {
                 <section class="board cluster" aria-label={language.of(word::CLUSTER)}>
                     if state.is_drawing() {
-                        <crate::app::panels::playing::drawing::DrawingPanel />
+                        { later!(|| -> Html { html! { <DrawingPanel /> } }).unwrap_or_else(|| parts::status(app)) }
                     } else {
                         { narration(app) }
                         <div class="figure-row">
@@ -74,7 +77,7 @@ pub(crate) fn middle(app: &App) -> Html {
                     }
                     if picture_switch::is_shown(&state) { { picture_switch::switch(app) } }
                     if run.editing {
-                        { network(app) }
+                        { for tool_html!(|app| network(app)) }
                     } else {
                         { note_form::stray_line(app) }
                         { gathered(app, run, language) }
@@ -86,13 +89,13 @@ pub(crate) fn middle(app: &App) -> Html {
                             }
                             { crate::app::panels::playing::own_run::line(app) }
                         }
-                        if state.story().is_none() { { crate::app::panels::searches::shorter_run::offer(app) } }
+                        if state.story().is_none() { { for tool_html!(|app| crate::app::panels::searches::shorter_run::offer(app)) } }
                     }
                 </section>
             }
             if filled == Middle::Both && !bare && !state.is_workbench() { <Divider of={Split::Cluster} /> }
             if filled != Middle::Cluster && !is_diagram { { below(app, run, language) } }
-            { crate::app::panels::analysis::story::story(app) }
+            { for tool_html!(|app| crate::app::panels::analysis::story::story(app)) }
         </main>
     }
 }
@@ -106,7 +109,7 @@ fn of_problem(app: &App) -> Html {
             { trouble(app, Place::Link) }
             <section class="board cluster" aria-label={app.say(word::CLUSTER)}>
                 if state.is_drawing() {
-                    <crate::app::panels::playing::drawing::DrawingPanel />
+                    <DrawingPanel />
                 } else {
                     <div class="figure-row">
                         if state.picture() == PictureKind::Diagram {

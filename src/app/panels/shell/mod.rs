@@ -4,6 +4,7 @@ pub(super) mod guide;
 pub(super) mod help;
 mod legend;
 pub(super) mod middle;
+pub(super) mod moving_picture;
 pub(super) mod no_run;
 pub(super) mod other_release;
 pub(super) mod palette;

@@ -4,10 +4,12 @@ use super::other_release;
 use super::tools::Tools;
 use super::top::brand;
 use crate::app::actions::shell::visit;
+use crate::app::browser::parts::has_tools;
 use crate::app::handle::App;
 use crate::app::panels::editor::program;
 use crate::app::panels::gallery::front_page;
 use crate::app::panels::widgets::controls::act;
+use crate::app::panels::widgets::parts::{self, tool_html};
 use crate::app::state::editor::program::Pending;
 use crate::locale::word;
 use netsplit_text::{Words, words};
@@ -35,7 +37,12 @@ pub(crate) fn page(app: &App) -> Html {
         };
         ("failed", body)
     } else if is_executing {
-        ("executing", html! { <><p>{ language.of(word::LOADING) }</p>{ program::notice(app) }</> })
+        (
+            "executing",
+            html! { <><p>{ language.of(word::LOADING) }</p>{ for tool_html!(|app| program::notice(app)) }</> },
+        )
+    } else if !has_tools() {
+        ("loading", parts::status(app))
     } else if app.address().borrow().is_loading() {
         let loading = language.of(word::LOADING);
         ("loading", html! { <><p role="status">{ loading }</p><progress aria-label={loading} /></> })

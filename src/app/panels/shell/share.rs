@@ -1,5 +1,6 @@
-//! The ways to hand a run to somebody: its link, its picture, its notes as a strip of pictures, a file, and the code to embed it.
+//! The ways to hand a run to somebody: its link, its picture, its notes as a strip of pictures, a GIF, a file, and the code to embed it.
 
+use super::moving_picture;
 use crate::app::actions::editor::script_file::LINK_ENDING;
 use crate::app::actions::shell::{dialog, link};
 use crate::app::browser;
@@ -48,6 +49,10 @@ const STRIP_IS: Words = words(
 );
 const STRIP_NEEDS: Words = words("This run has no notes yet.", "这次运行还没有注释。");
 const STRIP_LEFT: Words = words("Undo your changes, and the notes come back.", "撤销你的改动，注释就会回来。");
+const GIF_IS: Words = words(
+    "A GIF of the notes or of a stretch of time, for a chat or a slide.",
+    "把注释或一段时间做成 GIF，可用于聊天或幻灯片。",
+);
 const EMBED_IS: Words = words("HTML that shows the run in your own page.", "在你自己的网页中显示这次运行的 HTML。");
 const SAVE_IS: Words = words("Its events, in the format of another tool.", "以其他工具的格式保存它的事件。");
 const SAVED: Words = words("The picture is saved.", "图已保存。");
@@ -81,6 +86,7 @@ pub(crate) fn Share() -> Html {
         false if state.run.has_left_notes() => STRIP_LEFT,
         false => STRIP_NEEDS,
     };
+    let gif_is = if state.hides_answers() { word::HIDDEN_IN_EXERCISE } else { GIF_IS };
     // Encoding takes time, and this is rendered also while it is closed.
     let shared =
         (state.ui.dialog == Some(Dialog::Share) && state.run.capabilities().can_replay).then(|| link::shared(&app));
@@ -106,12 +112,18 @@ pub(crate) fn Share() -> Html {
                     { row("save-picture", Icon::Save, (PICTURE, PICTURE_IS), Some(save_png)) }
                     { row("save-svg", Icon::Save, (SVG, SVG_IS), Some(save_svg)) }
                     { row("save-strip", Icon::Note, (STRIP, strip_is), if has_notes { Some(save_strip) } else { None }) }
+                    { row("save-gif", Icon::Play, (moving_picture::TITLE, gif_is), if state.hides_answers() { None } else { Some(open_gif) }) }
                     { row("save", Icon::File, (word::SAVE_RUN, SAVE_IS), Some(|app| Command::SaveRun.run(app))) }
                     { row("copy-embed", Icon::Code, (word::COPY_EMBED, EMBED_IS), with_link(|app| Command::CopyEmbed.run(app))) }
                 </ul>
             </div>
         </Frame>
     }
+}
+
+fn open_gif(app: &App) {
+    app.change(|state| state.run.set_playing(false));
+    dialog::open(app, Dialog::MovingPicture);
 }
 
 fn save_link(app: &App) {

@@ -9,5 +9,6 @@ pub(super) mod guide;
 pub(super) mod items;
 pub(super) mod loaded;
 pub(super) mod markdown;
+pub(super) mod parts;
 pub(super) mod shape;
 pub(super) mod tree;

@@ -7,6 +7,7 @@ use crate::worker::{News, Task};
 use netsplit_analysis::flaws::binding_promise;
 use netsplit_draw::{Asked, Shown};
 use netsplit_histories::verdict::{Level, Verdict};
+use netsplit_parts::later;
 use netsplit_run::verdicts::{Judged, as_judged, judge_by};
 use netsplit_run::{JUDGED_WITHIN, Session};
 
@@ -26,7 +27,7 @@ pub(crate) struct ConsistencyState {
     client: Option<WorkerClient>,
     /// Whether the worker has not finished with the latest history that it was given.
     unanswered: bool,
-    /// The browser has no workers.
+    /// The browser has no workers, or their code has not arrived.
     alone: bool,
     /// Of the history that is being judged: up to how many events it goes, and what it comes to so far.
     judging: (u32, Vec<Judged>),
@@ -88,7 +89,10 @@ impl ConsistencyState {
         let news = self.read(run, now);
         let heard = self.hear();
         if self.behind && !self.alone {
-            self.give(run);
+            let state = &mut *self;
+            if later!(|state: &mut ConsistencyState, run: &CurrentRun| { state.give(run) }).is_none() {
+                self.alone = true;
+            }
         }
         news || heard
     }

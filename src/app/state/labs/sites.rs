@@ -10,8 +10,9 @@ use super::merge::{Merge, merged};
 use crate::app::browser::{self, releases, site_cache};
 use crate::app::state::lessons::progress_keys::{COURSE, ENTERED, HAS_LEFT, OPENED, PLACE, SHOWN, TAKEN, is_built_in};
 use netsplit_teaching::address::SitePath;
+use netsplit_text::CollectSet;
 use std::cell::Cell;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 /// Values by their plain keys.
 pub(crate) type Entries = BTreeMap<String, String>;
@@ -175,7 +176,7 @@ impl Site {
     /// All work that belongs to this site alone.
     pub fn own_work(&self) -> Entries {
         let stored = browser::keys();
-        let keys = BTreeSet::from_iter(stored.iter().map(|stored| read_key(stored).1).chain(RECORDS));
+        let keys = stored.iter().map(|stored| read_key(stored).1).chain(RECORDS).collect_set();
         let own = keys.into_iter().filter(|key| Merge::of(key).is_some() && Source::of(key) != Source::BuiltIn);
         own.filter_map(|key| Some((key.to_owned(), self.recall(key)?))).collect()
     }
@@ -183,7 +184,7 @@ impl Site {
     /// The other sites of the host that have work.
     pub fn neighbours(&self) -> Vec<Site> {
         let stored = browser::keys();
-        let mut paths = BTreeSet::from_iter(stored.iter().filter_map(|key| Some(read_key(key).0?.to_owned())));
+        let mut paths = stored.iter().filter_map(|key| Some(read_key(key).0?.to_owned())).collect_set();
         paths.extend(sites_with_course().iter().map(|address| Site::at(address, true).path));
         paths.iter().filter(|path| **path != self.path).map(|path| self.beside(path)).collect()
     }

@@ -42,6 +42,11 @@ pub(crate) fn keep(storage: RunStorage, earlier: &[ReplacedRun], current: &Link)
     }
 }
 
+/// Whether there are any to recall.
+pub(crate) fn are_stored(storage: RunStorage) -> bool {
+    storage.recall::<(String, Vec<Stored>)>(KEY).is_some_and(|(_, all)| !all.is_empty())
+}
+
 /// The runs that came before one that the person has reloaded, or has come back to.
 pub(crate) fn recall(storage: RunStorage, open: &Scenario) -> Vec<ReplacedRun> {
     let Some((latest, all)) = storage.recall::<(String, Vec<Stored>)>(KEY) else { return Vec::new() };

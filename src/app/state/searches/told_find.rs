@@ -219,3 +219,19 @@ impl FindSearch {
         ))
     }
 }
+
+/// Has a worker write the notes of a changed script's find. Nothing if the run does not fail.
+pub(crate) async fn write_notes(find: Scenario, original: Scenario) -> Result<Option<String>, WorkerError> {
+    let mut worker = WorkerClient::spawn().ok_or(WorkerError::NotStarted)?;
+    worker.give(&Task::WriteNotes { find: Box::new(find), original: Some(Box::new(original)) });
+    loop {
+        browser::after_painting().await;
+        for message in worker.listen() {
+            match message {
+                WorkerMessage::News(News::Notes(notes)) => return Ok(notes),
+                WorkerMessage::Failed(error) => return Err(error),
+                WorkerMessage::News(_) | WorkerMessage::Done => {}
+            }
+        }
+    }
+}

@@ -128,6 +128,7 @@ pub(crate) enum Dialog {
     Program,
     Save,
     Share,
+    MovingPicture,
     Note,
     /// The sentences that open a section of the course.
     Opening,
@@ -221,6 +222,8 @@ pub(crate) struct Ui {
     pub remark: Option<(String, f64)>,
     /// The person has closed the warning that the browser does not store their progress.
     pub is_storage_warning_closed: bool,
+    /// Whether the rest of the page has failed to load.
+    pub has_download_failed: bool,
     /// What the latest change of the network has led to.
     pub edited: Option<String>,
     /// Somebody chooses what the diagram shows.
@@ -280,6 +283,7 @@ impl Ui {
             trouble: None,
             remark: None,
             is_storage_warning_closed: false,
+            has_download_failed: false,
             edited: None,
             picture: None,
             sifting: false,

@@ -370,7 +370,7 @@ const BESIDE: &str = "--test-concurrency=2";
 
 const OF_LABS: [&str; 2] = ["finds.mjs", "levels.mjs"];
 const OF_THE_MANUAL: [&str; 2] = ["manual.spec.mjs", "plain.spec.mjs"];
-const ONLY_RELEASED: [&str; 2] = ["loading.spec.mjs", "offline.spec.mjs"];
+const ONLY_RELEASED: [&str; 3] = ["loading.spec.mjs", "offline.spec.mjs", "parts.spec.mjs"];
 const ALSO_RELEASED: [&str; 3] = ["page.spec.mjs", "parity.spec.mjs", "plain.spec.mjs"];
 
 /// Grades the labs' solutions with some seeds. More than two would make the step take too long.

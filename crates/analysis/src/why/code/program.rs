@@ -18,6 +18,7 @@ use netsplit_run::program::maelstrom::as_received;
 use netsplit_run::{Session, program};
 use netsplit_sim::trace::Fate;
 use netsplit_sim::{Bilingual, EventId, Localise, NodeId, told};
+use netsplit_text::CollectSet;
 use serde_json::{Map, Value};
 use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
@@ -218,7 +219,7 @@ impl Code for Program<'_> {
     }
 
     fn reads(&self, record: &Record, event: EventId) -> BTreeSet<String> {
-        BTreeSet::from_iter(self.key(record, event))
+        self.key(record, event).collect_set()
     }
 
     fn wordings(&self, record: &Record, events: &[Wanted]) -> Vec<Wording> {

@@ -13,9 +13,9 @@ use netsplit_run::{Recorded, Session};
 use netsplit_script::MISTAKE;
 use netsplit_script::script::running_design;
 use netsplit_sim::{Bilingual, Localise, NodeId, Span, told};
+use netsplit_text::CollectSet;
 use netsplit_text::SharedSort;
 use serde_json::Value;
-use std::collections::BTreeSet;
 
 /// So many receivers are named, so many of the rules that a bug switches off, and so many conditions.
 const MOST_RECEIVERS: usize = 6;
@@ -285,7 +285,7 @@ fn in_messages(with: &Replayed, without: &Replayed) -> Option<Instead> {
     let only = |one: &Replayed, other: &Replayed| {
         let (_, kind, _) = one.sent.iter().find(|(to, kind, _)| !has(other, *to, kind))?;
         let further = one.sent.iter().filter(|it| it.1 == *kind && !has(other, it.0, kind));
-        Some((*kind, Vec::from_iter(BTreeSet::from_iter(further.map(|it| it.0)))))
+        Some((*kind, Vec::from_iter(further.map(|it| it.0).collect_set())))
     };
     if let Some((kind, to)) = only(without, with) {
         return Some(Instead::Send { kind, to });

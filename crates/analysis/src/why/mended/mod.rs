@@ -19,6 +19,7 @@ use netsplit_protocols::any::{AnyExcerpts, AnyWorld};
 use netsplit_run::script::{self, Design};
 use netsplit_run::{Recorded, Scenario, Session, open_to_judge};
 use netsplit_sim::{EventId, NodeId};
+use netsplit_text::CollectSet;
 use netsplit_text::SharedSort;
 use original::OriginalRun;
 use replay::{Replay, Replayed, origin};
@@ -372,7 +373,7 @@ impl Comparison<'_> {
 
 /// The first few nodes at which some events happen.
 fn active_nodes(session: &dyn Session, events: &[EventId]) -> Vec<NodeId> {
-    let all = BTreeSet::from_iter(events.iter().filter_map(|event| session.trace().event(*event)?.somewhere()));
+    let all = events.iter().filter_map(|event| session.trace().event(*event)?.somewhere()).collect_set();
     all.into_iter().take(MOST_NODES).collect()
 }
 

@@ -35,6 +35,7 @@ use netsplit_sim::{
     Bilingual, Control, EventId, Intervention, InterventionKind, Moment, MsgId, MsgName, Network, NodeId, Planned,
     Ratio, Target, Time, Trace, in_order, told,
 };
+use netsplit_text::CollectSet;
 use netsplit_text::words;
 use netsplit_text::words::bilingual_list;
 use serde::{Deserialize, Serialize};
@@ -216,7 +217,7 @@ fn message_of_step(outline: &Outline, id: MsgId, fallback: usize) -> Bilingual {
 
 /// `step 3`, or `steps 3 and 5`.
 fn steps_of(outline: &Outline, events: &[EventId]) -> Bilingual {
-    let numbers: BTreeSet<usize> = events.iter().filter_map(|event| outline.number(*event)).collect();
+    let numbers: BTreeSet<usize> = events.iter().filter_map(|event| outline.number(*event)).collect_set();
     let numbers: Vec<String> = numbers.iter().map(usize::to_string).collect();
     let noun = if numbers.len() > 1 { "steps" } else { "step" };
     let steps = bilingual_list(numbers.iter().map(String::as_str));
@@ -477,7 +478,7 @@ impl<'a> Search<'a> {
         let failing = self.session;
         let all = failing.scenario().timeline.iter().chain(failing.interventions());
         let names: BTreeSet<MsgName> =
-            all.filter(|it| Some(*it) != removed).filter_map(|it| it.what.message()).collect();
+            all.filter(|it| Some(*it) != removed).filter_map(|it| it.what.message()).collect_set();
         let mut renumbering = Renumbering::default();
         for _ in 0..MOST_ATTEMPTS {
             let (scenario, original) = self.split(&|it| Some(it) == removed || renumbering.affects(it));
@@ -607,7 +608,7 @@ fn opened(network: &Network, MsgName { from, to, .. }: MsgName, moment: Range<Ti
     if network.sides.get(from.index()) != network.sides.get(to.index()) {
         let nodes = || (0..).map(NodeId).zip(&network.sides);
         let group = |side| nodes().filter(|(_, own)| *own == side).map(|(node, _)| node.into()).collect();
-        let groups = network.sides.iter().collect::<BTreeSet<_>>().into_iter().map(group).collect();
+        let groups = network.sides.iter().collect_set().into_iter().map(group).collect();
         pairs.push([Partition(Vec::new()), Partition(groups)]);
     }
     pairs.into_iter().flat_map(|[open, close]| [planned(moment.start, open), planned(moment.end, close)]).collect()

@@ -10,6 +10,7 @@
 
 use super::steps::{Chosen, Importance, Outline};
 use netsplit_sim::EventId;
+use netsplit_text::CollectSet;
 use netsplit_text::SharedSort;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -28,7 +29,7 @@ impl Outline<'_> {
         let last = self.steps.keys().next_back().copied();
         let mut ranked: Vec<_> = self.steps.iter_mut().collect();
         // A request is a cause, and the steps after it only follow from it.
-        let requests: BTreeSet<EventId> = self.record.requests.iter().map(|request| request.asked).collect();
+        let requests: BTreeSet<EventId> = self.record.requests.iter().map(|request| request.asked).collect_set();
         ranked.shared_sort_by_key(|(event, step)| {
             (!is_news(step), step.importance, !requests.contains(*event), Reverse(**event))
         });

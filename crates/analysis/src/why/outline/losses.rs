@@ -10,6 +10,7 @@ use crate::why::record::request::{Outcome, Request, Written};
 use crate::why::record::{ChangeId, Input, Message, Record};
 use crate::why::value::{contains, path_text};
 use netsplit_sim::{EventId, MsgId, NodeId};
+use netsplit_text::CollectSet;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// So many values are followed.
@@ -43,7 +44,7 @@ impl<'a> Outline<'a> {
     /// value has had the time to reach every node. Otherwise a node may well lack one.
     pub fn add_losses(&mut self, held: &[Held], is_final: bool) -> Option<(EventId, Loss<'a>)> {
         let record = self.record;
-        let mut nodes: BTreeSet<NodeId> = held.iter().filter_map(|it| it.node).collect();
+        let mut nodes: BTreeSet<NodeId> = held.iter().filter_map(|it| it.node).collect_set();
         for (event, _) in self.steps.iter().filter(|(_, step)| step.is_conflict) {
             nodes.extend(self.server(*event));
         }
@@ -140,7 +141,7 @@ impl<'a> Outline<'a> {
 
     /// The variables in which the failure has looked for a value. A copy elsewhere, as in a table of replies, does not help.
     fn searched_variables(&self, held: &[Held]) -> BTreeSet<String> {
-        let mut searched: BTreeSet<String> = held.iter().map(|it| path_text(&it.path[..1])).collect();
+        let mut searched: BTreeSet<String> = held.iter().map(|it| path_text(&it.path[..1])).collect_set();
         if let Some(last) = self.last_conflict() {
             for request in self.record.answered_in(last) {
                 searched.extend(self.code.reads(self.record, request.asked));

@@ -9,6 +9,7 @@ use crate::why::text::{NODES, Sentence, at_most, clauses, listed, same};
 use netsplit_run::{Recorded, Session};
 use netsplit_script::script::{Reads, lines_that_set, running_design};
 use netsplit_sim::{Bilingual, EventId, MsgId, NodeId, Span, told};
+use netsplit_text::CollectSet;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(in crate::why) fn loss_text(outline: &Outline, event: EventId, loss: Loss) -> Option<Bilingual> {
@@ -117,7 +118,7 @@ fn deadlock(record: &Record, waits: &[Wait]) -> Option<Bilingual> {
         let (waiting, awaited): (Vec<_>, Vec<_>) = edges.iter().copied().unzip();
         edges.retain(|(from, to)| awaited.contains(from) && waiting.contains(to) && from != to);
     }
-    let stuck: BTreeSet<String> = edges.iter().map(|(from, _)| record.name(*from).to_owned()).collect();
+    let stuck: BTreeSet<String> = edges.iter().map(|(from, _)| record.name(*from).to_owned()).collect_set();
     let nodes = Bilingual::list(&Vec::from_iter(stuck));
     (!edges.is_empty())
         .then(|| told!([nodes], "{nodes} wait for each other: a deadlock.", "{nodes} 互相等待：这是死锁。"))

@@ -6,6 +6,7 @@
 
 mod ending;
 mod facts;
+pub(super) mod find;
 mod listing;
 mod paragraphs;
 pub(crate) mod voice;

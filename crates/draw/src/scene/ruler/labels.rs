@@ -2,6 +2,7 @@
 
 use crate::geometry::{Point, Rect, point};
 use crate::scene::shape::{Colour, Pen, Shape};
+use netsplit_text::SharedSort;
 
 /// The free room at each end of a label, in pixels.
 pub(super) const PADDING: f64 = 4.0;
@@ -51,7 +52,7 @@ impl Labels {
         let labels = self.taken.iter().map(|rect| Rect { size: rect.size.plus(point(-2.0, 2.0 * CLEARANCE)), ..*rect });
         let is_met = |rect: &Rect| (rect.middle.x - top.x).abs() < rect.size.x / 2.0 - 1.0;
         let mut gaps: Vec<Rect> = labels.chain(self.bars.iter().copied()).filter(is_met).collect();
-        gaps.sort_by(|a, b| a.corner().y.total_cmp(&b.corner().y));
+        gaps.shared_sort_by(|a, b| a.corner().y.total_cmp(&b.corner().y));
         let (mut parts, mut start) = (Vec::new(), top.y);
         for (end, next) in gaps.iter().map(|gap| (gap.corner().y, gap.at(0.0, 1.0).y)).chain([(bottom, bottom)]) {
             // A speck between two labels would look like a part of them.

@@ -17,6 +17,7 @@ use lane::LaneLayout;
 use netsplit_analysis::picture::tone;
 use netsplit_protocols::picture::{Gauge, Lane, Ruler, Stamp, first_value};
 use netsplit_sim::told;
+use netsplit_text::SharedSort;
 use scale::TimeScale;
 
 /// The height of a line of labels, in pixels.
@@ -103,7 +104,7 @@ pub(super) fn lay_out(ruler: &Ruler, room: Rect, setting: &Setting, scene: &mut 
             arrivals::add(message, &layouts, &mut labels, &mut scene.shapes);
         }
     }
-    dots.sort_by_key(|(stamp, _)| std::cmp::Reverse(stamp.at));
+    dots.shared_sort_by_key(|(stamp, _)| std::cmp::Reverse(stamp.at));
     for (nth, (stamp, dot)) in dots.iter().enumerate() {
         // The labels of two stamps point away from each other, so that neither stands above the other's line.
         let sides = if nth == 0 { [Align::Start, Align::End] } else { [Align::End, Align::Start] };

@@ -3,6 +3,7 @@
 use super::soft::difference;
 use super::{Algorithm, ClockSync, Msg, Nanos, Settings, View};
 use netsplit_common::picture::{Gauge, Picture, Ruler, mention};
+use netsplit_sim::SharedSort;
 use netsplit_sim::card::Item;
 use netsplit_sim::{Bilingual, NodeId, Time, World, told};
 
@@ -54,7 +55,7 @@ fn shown(world: &World<ClockSync>, node: NodeId, time: Time) -> Nanos {
 fn reference(world: &World<ClockSync>, settings: &Settings, time: Time) -> Nanos {
     let servers = settings.servers.iter().filter(|_| settings.config.algorithm != Algorithm::Berkeley);
     let mut clocks: Vec<Nanos> = servers.map(|server| shown(world, *server, time)).collect();
-    clocks.sort_unstable();
+    clocks.shared_sort();
     clocks.get(clocks.len().saturating_sub(1) / 2).copied().unwrap_or(time.0)
 }
 

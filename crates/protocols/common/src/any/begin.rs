@@ -4,7 +4,7 @@
 use super::locals::{AnyLocals, Held};
 use super::{AnyRecording, write_back};
 use crate::start::Given;
-use crate::{Bugs, Cast, Entry, Impossible, Listed};
+use crate::{Bugs, Cast, Entry, Impossible, Listed, words};
 use netsplit_consistency::Level;
 use netsplit_sim::locals::Locals;
 use netsplit_sim::{
@@ -77,6 +77,13 @@ pub enum Obstacle {
     Timeline(Misunderstood),
 }
 
+impl Obstacle {
+    /// The protocol's code is in a part of the page that has not arrived.
+    pub fn not_loaded() -> Obstacle {
+        Obstacle::Impossible(Impossible::new("protocol", words("this protocol is still loading", "此协议仍在加载")))
+    }
+}
+
 /// Builds the processes of a protocol for the model checker.
 pub(crate) type BeginLocals = fn(Outset) -> Result<Box<dyn AnyLocals>, Obstacle>;
 
@@ -109,6 +116,30 @@ impl AnyProtocol {
             locals: if <L::Of as Entry>::EXPLORED { Some(locals::<L>) } else { None },
         }
     }
+}
+
+/// A protocol with the description of the static `$protocol`, whose functions are those of `$loaded`: an expression for that
+/// static, which is nothing until the page has its code. So the description can be read without the code.
+#[macro_export]
+macro_rules! once_loaded {
+    ($protocol:path, $loaded:expr) => {{
+        use $crate::any::{AnyProtocol, Obstacle};
+
+        fn loaded() -> Result<&'static AnyProtocol, Obstacle> {
+            $loaded.ok_or_else(Obstacle::not_loaded)
+        }
+        // Each function calls through the static. A copy of its pointers would compile the engine here again.
+        AnyProtocol {
+            about: $protocol.about,
+            about_with: |settings| (loaded()?.about_with)(settings),
+            start: |outset| (loaded()?.start)(outset),
+            refuses: |settings| (loaded().ok()?.refuses)(settings),
+            locals: match $protocol.locals {
+                Some(_) => Some(|outset| loaded()?.locals.expect("it was there at compile time")(outset)),
+                None => None,
+            },
+        }
+    }};
 }
 
 type Config<L> = <<L as Listed>::Of as Entry>::Config;

@@ -1,6 +1,7 @@
 //! What crashed nodes have kept, for [quorums](crate::Entry::quorums). A crashed node has no view, but what it has stored
 //! or promised still counts, and its card shows that.
 
+use netsplit_sim::SharedSort;
 use netsplit_sim::card::{Card, Item, Row, RowKind};
 use netsplit_sim::{NodeId, Protocol, Span, Time, World};
 
@@ -14,7 +15,7 @@ pub fn with_crashed<P: Protocol>(
     let crashed = world.ids().filter(|id| world.view(*id).is_none());
     let counted = crashed.filter(|id| card(*id).is_some_and(|Card { rows, .. }| rows.iter().any(counts)));
     let mut all: Vec<NodeId> = running.into_iter().chain(counted).collect();
-    all.sort_unstable();
+    all.shared_sort();
     all
 }
 

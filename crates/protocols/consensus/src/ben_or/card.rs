@@ -1,6 +1,7 @@
 //! What the picture shows of Ben-Or's protocol: each process's bit, and the bits that it has heard in this round.
 
 use super::{Bit, Msg, Op, Record, Ret, Settings, Voter};
+use netsplit_sim::SharedSort;
 use netsplit_sim::card::{Card, Content, Item, Row, Value, Words, words};
 use netsplit_sim::{NodeId, told};
 
@@ -45,7 +46,7 @@ fn belief(record: &Record, input: Option<Bit>) -> Row {
 /// How often each bit was heard, the most frequent first.
 fn counts(heard: &[Option<Bit>]) -> impl Iterator<Item = Item> + use<> {
     let mut counts = [Some(0), Some(1), None].map(|it| (it, heard.iter().filter(|other| **other == it).count()));
-    counts.sort_by_key(|(_, times)| std::cmp::Reverse(*times));
+    counts.shared_sort_by_key(|(_, times)| std::cmp::Reverse(*times));
     counts
         .into_iter()
         .filter(|(_, times)| *times > 0)

@@ -1,6 +1,7 @@
 //! What the picture shows: whom a member takes for suspected, failed and active, and the news that rides on messages.
 
 use super::{Incarnation, KEY, Member, Msg, Op, Phase, Records, Refusal, Ret, Status};
+use netsplit_sim::SharedSort;
 use netsplit_sim::card::{Card, Content, Item, Row, Words, words};
 use netsplit_sim::{NodeId, told};
 
@@ -33,7 +34,7 @@ pub(super) fn incarnation(number: Incarnation) -> Item {
 /// The records that differ from a founder's first one, bad news first.
 fn news(records: &Records) -> Vec<Item> {
     let mut news: Vec<_> = records.iter().filter(|(_, it)| it.status != Status::Active || it.incarnation > 1).collect();
-    news.sort_by_key(|(_, record)| record.status == Status::Active);
+    news.shared_sort_by_key(|(_, record)| record.status == Status::Active);
     let items = news.into_iter().take(2).enumerate().map(|(nth, (node, record))| {
         let status = match record.status {
             Status::Active => Item::yes(ACTIVE),

@@ -6,6 +6,7 @@ use super::{
 };
 use netsplit_common::shared::disk_card::{entry_at, with_crashed};
 use netsplit_common::shared::{kv, kv_card};
+use netsplit_sim::SharedSort;
 use netsplit_sim::card::{Card, Content, Item, MOST_VALUES, Quorum, Row, RowKind, Topic, Value, Words, words};
 use netsplit_sim::{NodeId, Span, World, told};
 use std::cmp::Reverse;
@@ -212,7 +213,7 @@ pub(super) fn quorums(world: &World<Raft>) -> Vec<Quorum> {
     };
 
     let mut leaders: Vec<&Server> = servers.iter().copied().filter(|server| server.is_leader()).collect();
-    leaders.sort_by_key(|leader| leader.current_term());
+    leaders.shared_sort_by_key(|leader| leader.current_term());
     if let [.., old, new] = leaders[..] {
         return [old, new].into_iter().filter_map(|leader| stored(leader, leader.log().last_index())).collect();
     }
@@ -223,7 +224,7 @@ pub(super) fn quorums(world: &World<Raft>) -> Vec<Quorum> {
         Role::Follower | Role::PreCandidate { .. } => false,
     };
     let mut candidates: Vec<&Server> = servers.iter().copied().filter(stands).collect();
-    candidates.sort_by_key(|candidate| Reverse(candidate.current_term()));
+    candidates.shared_sort_by_key(|candidate| Reverse(candidate.current_term()));
     match candidates[..] {
         [] => Vec::new(),
         [one, other, ..] if one.current_term() == other.current_term() => {

@@ -4,13 +4,14 @@ use super::transaction::Transaction;
 use super::{Answer, Command, Deal, Msg, Op, Order, Outcome, Region, Request, Ret, Routes, State, Status, Text, Txn};
 use netsplit_common::shared::{kv, kv_card};
 use netsplit_raft::raft::{self, Raft};
+use netsplit_sim::SharedSort;
 use netsplit_sim::card::{Card, Content, Item, Row, Value, Words, words};
 use netsplit_sim::{Protocol, told};
 
 /// `replicas` are the states of a store's regions, each with whether the store leads it.
 pub(super) fn store<'a>(replicas: impl Iterator<Item = (&'a State, bool)>) -> Card {
     let mut replicas: Vec<(&State, bool)> = replicas.collect();
-    replicas.sort_by_key(|(state, _)| &state.region.start);
+    replicas.shared_sort_by_key(|(state, _)| &state.region.start);
     let ranges = |led| replicas.iter().filter(move |(_, leads)| *leads == led).map(|(state, _)| range(&state.region));
     let data = replicas.iter().flat_map(|(state, _)| pairs_of(state));
     let locks = replicas.iter().flat_map(|(state, _)| state.rows.rows()).filter_map(|(key, row)| {
@@ -29,7 +30,7 @@ pub(super) fn pairs_of(state: &State) -> impl Iterator<Item = Value> {
     let rows = state.rows.rows().iter();
     let committed = rows.filter_map(|(key, row)| Some((key, &row.row.versions.iter().max_by_key(|it| it.at)?.value)));
     let mut pairs: Vec<(&Text, &Text)> = state.pairs.rows().iter().chain(committed).collect();
-    pairs.sort();
+    pairs.shared_sort();
     pairs.into_iter().map(|(key, value)| Value::keyed(key, value))
 }
 

@@ -1,13 +1,15 @@
 //! A link as text: the version's digit, then base64url of a checksum and the compressed content.
 
-use super::{Link, v1, v2};
+use super::checksum::crc32;
+use super::error::{Damage, Excess, LinkError};
+use super::{Link, v1, v2, v4};
 use crate::check::{Unplayable, check_link};
 use crate::problem::Problem;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use base64::{DecodeError, Engine};
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
-use netsplit_sim::{Bilingual, Control, Localise, told};
+use netsplit_sim::Control;
 
 /// The longest link that is read, in characters. It has room for the largest content, even if that cannot be compressed.
 pub const LONGEST_LINK: usize = LARGEST_RUN / 2 * 3;
@@ -16,105 +18,6 @@ const LARGEST_RUN: usize = 2 << 20;
 /// The most thorough compression.
 const LEVEL: u8 = 10;
 const CHECKSUM: usize = 4;
-
-/// Why a text is not a link that opens.
-#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
-#[error("{}", self.localise().en)]
-pub enum LinkError {
-    /// There is nothing.
-    Empty,
-    /// A version that this build does not know.
-    Newer(char),
-    /// It does not begin like a link.
-    Foreign(char),
-    /// Something was changed or cut off on the way.
-    Damaged(Damage),
-    /// It holds more than any link should.
-    TooLarge(Excess),
-    /// It holds a run that cannot be.
-    Impossible(Unplayable),
-}
-
-impl Localise for LinkError {
-    fn localise(&self) -> Bilingual {
-        match self {
-            LinkError::Empty => told!(
-                "there is no link here: a link is a text that begins with 1, with or without the page's address and # \
-                 before it",
-                "这里没有链接：链接是以 1 开头的文本，前面可以有页面地址和 #"
-            ),
-            LinkError::Newer(version) => told!(
-                "this link was made by a newer Netsplit (link version {version}; this one knows versions 1 to 3): \
-                 reload the page, or update the command",
-                "此链接由更新的 Netsplit 生成（链接版本 {version}，此版本支持 1 到 3）：请重新加载页面"
-            ),
-            LinkError::Foreign(first) => told!(
-                "this is not a link: links begin with 1, this begins with {first:?}",
-                "这不是链接：链接以 1 开头，而这个以 {first:?} 开头"
-            ),
-            LinkError::Damaged(damage) => {
-                let damage = damage.localise();
-                told!(
-                    [damage],
-                    "this link is damaged, perhaps cut off or changed on its way: ask for it again ({damage})",
-                    "此链接已损坏，可能被截断或改动：请重新索取（{damage}）"
-                )
-            }
-            LinkError::TooLarge(excess) => {
-                let excess = excess.localise();
-                told!([excess], "this link is too large: {excess}", "此链接太大：{excess}")
-            }
-            LinkError::Impossible(unplayable) => {
-                let why = unplayable.localise();
-                told!([why], "this link holds an impossible run: {why}", "此链接包含无法进行的运行：{why}")
-            }
-        }
-    }
-}
-
-/// What shows that a link was damaged.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, thiserror::Error)]
-#[error("{}", self.localise().en)]
-#[allow(missing_docs)] // The messages below say it.
-pub enum Damage {
-    Letters,
-    Length,
-    Checksum,
-    Packing,
-    Content,
-}
-
-impl Localise for Damage {
-    fn localise(&self) -> Bilingual {
-        match self {
-            Damage::Letters => told!("it has letters that links do not have", "含有链接中没有的字符"),
-            Damage::Length => told!("almost nothing is left", "几乎没有内容"),
-            Damage::Checksum => told!("its checksum is wrong", "校验和不符"),
-            Damage::Packing => told!("it does not unpack", "无法解压"),
-            Damage::Content => told!("its content makes no sense", "内容没有意义"),
-        }
-    }
-}
-
-/// How a link is too large.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, thiserror::Error)]
-#[error("{}", self.localise().en)]
-#[allow(missing_docs)] // The messages below say what the fields are.
-pub enum Excess {
-    Text { characters: usize, most: usize },
-    Content { most: usize },
-}
-
-impl Localise for Excess {
-    fn localise(&self) -> Bilingual {
-        match self {
-            Excess::Text { characters, most } => {
-                told!("{characters} characters, and {most} are the most", "{characters} 个字符，最多 {most} 个")
-            }
-            Excess::Content { most } => told!("it inflates to more than {most} bytes", "解压后超过 {most} 字节"),
-        }
-    }
-}
 
 /// The text of a link, without `#`.
 ///
@@ -140,9 +43,11 @@ pub fn encode_unchecked(link: &Link) -> String {
     format!("{version}{}", pack(&content))
 }
 
-/// The digit of the earliest version that can hold a link, and its content in that version.
+/// The digit of a link's version, and its content in that version. It is the earliest that can hold the link, unless version 4
+/// makes it shorter.
 fn content_of(link: &Link) -> (char, Vec<u8>) {
     let (version, content) = match link.branches.all() {
+        _ if let Some(edited) = v4::Link::of(link) => ('4', postcard::to_allocvec(&edited)),
         _ if has_controls(link) => ('3', postcard::to_allocvec(&v2::Link::from(link))),
         [] | [_] => ('1', postcard::to_allocvec(&v1::Link::from(link))),
         _ => ('2', postcard::to_allocvec(&v2::Link::from(link))),
@@ -194,7 +99,7 @@ pub fn decode(text: &str) -> Result<Link, LinkError> {
     let mut rest = without_punctuation(text).chars();
     match rest.next() {
         None => Err(LinkError::Empty),
-        Some(version @ '1'..='3') => read(version, &unpack(rest.as_str(), LARGEST_RUN)?),
+        Some(version @ '1'..='4') => read(version, &unpack(rest.as_str(), LARGEST_RUN)?),
         Some(version) if version.is_ascii_digit() && version != '0' => Err(LinkError::Newer(version)),
         Some(other) => Err(LinkError::Foreign(other)),
     }
@@ -202,11 +107,13 @@ pub fn decode(text: &str) -> Result<Link, LinkError> {
 
 /// Reads the content of a link. Its version says how that becomes today's model.
 fn read(version: char, content: &[u8]) -> Result<Link, LinkError> {
+    let damaged = |_| LinkError::Damaged(Damage::Content);
     let link = match version {
-        '1' => postcard::from_bytes(content).map(v1::Link::unpack),
-        _ => postcard::from_bytes(content).map(v2::Link::unpack),
+        '1' => postcard::from_bytes::<v1::Link>(content).map_err(damaged)?.unpack(),
+        '4' => postcard::from_bytes::<v4::Link>(content).map_err(damaged)?.unpack()?.unpack(),
+        _ => postcard::from_bytes::<v2::Link>(content).map_err(damaged)?.unpack(),
     };
-    let mut link = link.map_err(|_| LinkError::Damaged(Damage::Content))?.map_err(LinkError::Impossible)?;
+    let mut link = link.map_err(LinkError::Impossible)?;
     link.scenario = crate::stored::migrations::with_final_reads(link.scenario);
     check_link(&link).map_err(LinkError::Impossible)?;
     Ok(link)
@@ -232,26 +139,9 @@ pub(super) fn unpack(text: &str, most: usize) -> Result<Vec<u8>, LinkError> {
     })
 }
 
-/// CRC-32 as in gzip: it notices every change of up to 32 bits in a row.
-fn crc32(bytes: &[u8]) -> u32 {
-    let mut crc = u32::MAX;
-    for byte in bytes {
-        crc ^= u32::from(*byte);
-        for _ in 0..8 {
-            crc = crc >> 1 ^ if crc & 1 == 1 { 0xedb8_8320 } else { 0 };
-        }
-    }
-    !crc
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn the_checksum_is_that_of_gzip() {
-        assert_eq!(crc32(b"123456789"), 0xcbf4_3926);
-    }
 
     #[test]
     fn what_is_not_a_link_is_said_in_words() {

@@ -7,7 +7,8 @@
 //! A puzzle's moves, and the run that notes are about, follow as `?moves=RUN`.
 
 use super::Link;
-use super::codec::{self, Damage, LinkError, MOVES, pack, unpack};
+use super::codec::{self, MOVES, pack, unpack};
+use super::error::{Damage, LinkError};
 use crate::file::LONGEST_FILE;
 
 /// What the link of every lesson begins with.

@@ -1,11 +1,15 @@
 //! Shareable links: a run encoded in the URL fragment, after the `#`.
 
+mod checksum;
 mod codec;
+mod error;
 pub mod lesson;
 mod v1;
 mod v2;
+mod v4;
 
-pub use codec::{Damage, Excess, LONGEST_LINK, LinkError, decode, encode, encode_unchecked, without_punctuation};
+pub use codec::{LONGEST_LINK, decode, encode, encode_unchecked, without_punctuation};
+pub use error::{Damage, Excess, LinkError};
 
 use crate::branches::Branches;
 use crate::model::Scenario;

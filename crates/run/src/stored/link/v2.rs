@@ -49,6 +49,11 @@ impl From<&FullLink> for Link {
 }
 
 impl Link {
+    /// As [`v1::Link::set_script`].
+    pub fn set_script(&mut self, script: String) {
+        self.run.set_script(script);
+    }
+
     /// What this is in today's terms.
     pub fn unpack(self) -> Result<FullLink, Unplayable> {
         let link = self.run.unpack()?;

@@ -8,6 +8,7 @@ use super::Attack;
 use crate::hunt::FaultKind;
 use netsplit_run::Tree;
 use netsplit_sim::{Intervention, NodeId, Target};
+use netsplit_text::SharedSort;
 
 /// More waiting messages than this keep their places: each takes an entry of the timeline.
 const MOST_MOVED: usize = 16;
@@ -33,8 +34,8 @@ impl Attack {
         if timers.is_empty() || (waiting.is_empty() && held.is_none()) {
             return;
         }
-        timers.sort_by_key(|(.., due)| *due);
-        waiting.sort_by_key(|mail| mail.due);
+        timers.shared_sort_by_key(|(.., due)| *due);
+        waiting.shared_sort_by_key(|mail| mail.due);
         // Shrinking may keep only some of the moves, and so let a message overtake another of its sender.
         let senders_differ =
             || (1..waiting.len()).all(|at| waiting[..at].iter().all(|it| it.name.from != waiting[at].name.from));

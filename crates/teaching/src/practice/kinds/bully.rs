@@ -6,7 +6,7 @@ use super::numbered_nodes::{any_of, first_mistake, id, listed, name};
 use crate::practice::draw::Draw;
 use crate::practice::play::Play;
 use crate::practice::wording::sentences;
-use crate::practice::{Answer, Counted, Explanation, Field, Form, Kind, Problem, Quantity, Scene};
+use crate::practice::{Answer, Counted, Explanation, Field, Form, Kind, Pose, Problem, Quantity, Scene};
 use netsplit_protocols::picture::PictureKind;
 use netsplit_sim::{Span, Time};
 use netsplit_text::{Bilingual, told, words};
@@ -20,8 +20,9 @@ pub(super) const KIND: Kind = Kind {
         "在 Bully 算法中，节点发起选举时询问所有编号更高的节点。其中存活的节点都会响应，若尚未发起选举，就发起自己的选举。超时仍无人响应的节点向所有更低的节点宣布当选。",
     ),
     lesson: "bully/intro",
-    pose: |draw| pose(&instance(draw)?),
 };
+
+pub(super) const POSE: Pose = |draw| pose(&instance(draw)?);
 
 /// So late that a diagram sets this election apart from the first one.
 const START: Time = Time(Span::millis(1010).0);

@@ -4,7 +4,7 @@ use super::sketch::{Action, Sketch};
 use crate::practice::draw::Draw;
 use crate::practice::drawn::Drawn;
 use crate::practice::wording::sentences;
-use crate::practice::{Answer, Choice, Explanation, Form, Kind, Picks, Problem, Spot};
+use crate::practice::{Answer, Choice, Explanation, Form, Kind, Picks, Pose, Problem, Spot};
 use netsplit_analysis::drawing::{DrawnEvent, EventEffect};
 use netsplit_sim::NodeId;
 use netsplit_sim::card::Item;
@@ -18,8 +18,9 @@ pub(super) const KIND: Kind = Kind {
         "在因果广播中，一条消息要等接收方交付了发送方在它之前广播或交付的所有消息，才能交付。它不必等待并发的消息。",
     ),
     lesson: "causal-broadcast/overview",
-    pose: |draw| pose(&instance(draw)?),
 };
+
+pub(super) const POSE: Pose = |draw| pose(&instance(draw)?);
 
 struct Instance {
     sketch: Sketch,

@@ -3,7 +3,7 @@
 use crate::practice::draw::Draw;
 use crate::practice::play::Play;
 use crate::practice::wording::and;
-use crate::practice::{Answer, Choice, Explanation, Form, Kind, Picks, Problem, Scene};
+use crate::practice::{Answer, Choice, Explanation, Form, Kind, Picks, Pose, Problem, Scene};
 use netsplit_protocols::picture::PictureKind;
 use netsplit_sim::{NodeId, Span, Time};
 use netsplit_text::{Bilingual, told, words};
@@ -17,8 +17,9 @@ pub(super) const KIND: Kind = Kind {
         "在 Chord 中，从某节点之后到其后继（含）为止的键由后继负责。对于其他键，节点把查找交给位于键之前、离键最近的指针。",
     ),
     lesson: "chord/fingers",
-    pose: |draw| pose(&instance(draw)?),
 };
+
+pub(super) const POSE: Pose = |draw| pose(&instance(draw)?);
 
 /// Milliseconds: when the lookup begins, and how long a hop takes.
 const HOP: u64 = 10;

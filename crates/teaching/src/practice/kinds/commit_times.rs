@@ -2,7 +2,7 @@
 
 use crate::practice::draw::Draw;
 use crate::practice::play::Play;
-use crate::practice::{Answer, Explanation, Field, Form, Kind, Problem, Quantity, Scene};
+use crate::practice::{Answer, Explanation, Field, Form, Kind, Pose, Problem, Quantity, Scene};
 use netsplit_protocols::picture::PictureKind;
 use netsplit_sim::{NodeId, Span, Time};
 use netsplit_text::{Bilingual, told, words};
@@ -16,8 +16,9 @@ pub(super) const KIND: Kind = Kind {
         "在两阶段提交中，协调者要等最后一个参与者的赞成票到达才能提交。各参与者收到决定后才提交，所以它们不一定同时提交。",
     ),
     lesson: "two-phase-commit/intro",
-    pose: |draw| pose(&instance(draw)?),
 };
+
+pub(super) const POSE: Pose = |draw| pose(&instance(draw)?);
 
 const COORDINATOR: NodeId = NodeId(0);
 

@@ -3,7 +3,7 @@
 use super::sketch::Sketch;
 use crate::practice::draw::Draw;
 use crate::practice::drawn::{Drawn, written};
-use crate::practice::{Answer, Choice, Explanation, Form, Kind, Picks, Problem, Scene, Spot};
+use crate::practice::{Answer, Choice, Explanation, Form, Kind, Picks, Pose, Problem, Scene, Spot};
 use netsplit_analysis::drawing::{DrawnEvent, DrawnOrder};
 use netsplit_text::{Bilingual, told, words};
 
@@ -15,8 +15,9 @@ pub(super) const KIND: Kind = Kind {
         "如果两个事件谁都不先于对方发生，它们就是并发的：沿着进程内的先后和消息，从哪一个都到不了另一个。这不取决于真实时间。",
     ),
     lesson: "lesson/who-knew-what",
-    pose: |draw| pose(&instance(draw)?),
 };
+
+pub(super) const POSE: Pose = |draw| pose(&instance(draw)?);
 
 struct Instance {
     sketch: Sketch,

@@ -3,7 +3,7 @@
 use crate::practice::draw::{Draw, Size};
 use crate::practice::play::Play;
 use crate::practice::wording::{and, sentences};
-use crate::practice::{Answer, Explanation, Field, Form, Kind, Problem, Quantity, Scene};
+use crate::practice::{Answer, Explanation, Field, Form, Kind, Pose, Problem, Quantity, Scene};
 use netsplit_protocols::picture::PictureKind;
 use netsplit_sim::{NodeId, Span, Time};
 use netsplit_text::{Bilingual, told, words};
@@ -16,8 +16,9 @@ pub(super) const KIND: Kind = Kind {
         "客户端把时钟设为服务器的时间加上往返时间的一半。不计漂移，误差至多是往返时间的一半减去最短的单程时延。",
     ),
     lesson: "clock-sync/overview",
-    pose: |draw| pose(&instance(draw)?),
 };
+
+pub(super) const POSE: Pose = |draw| pose(&instance(draw)?);
 
 const CLIENT: NodeId = NodeId(1);
 const MILLI: u64 = Span::millis(1).0;

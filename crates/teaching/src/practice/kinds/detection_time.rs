@@ -3,7 +3,7 @@
 use crate::practice::draw::{Draw, Size};
 use crate::practice::play::Play;
 use crate::practice::wording::sentences;
-use crate::practice::{Answer, Explanation, Field, Form, Kind, Problem, Quantity, Scene};
+use crate::practice::{Answer, Explanation, Field, Form, Kind, Pose, Problem, Quantity, Scene};
 use netsplit_protocols::picture::PictureKind;
 use netsplit_sim::trace::Fate;
 use netsplit_sim::{Intervention, NodeId, Span, Time};
@@ -17,8 +17,9 @@ pub(super) const KIND: Kind = Kind {
         "每收到心跳就重新计时的检测器，会在最后一次心跳到达后再过一个超时时间，才怀疑崩溃的节点。它看不到崩溃的时刻。",
     ),
     lesson: "lesson/crashed-or-slow",
-    pose: |draw| pose(&instance(draw)?),
 };
+
+pub(super) const POSE: Pose = |draw| pose(&instance(draw)?);
 
 const WATCHER: NodeId = NodeId(0);
 const WATCHED: NodeId = NodeId(1);

@@ -2,7 +2,7 @@
 
 use super::sketch::Sketch;
 use crate::practice::draw::Draw;
-use crate::practice::{Kind, Problem};
+use crate::practice::{Kind, Pose, Problem};
 use netsplit_text::words;
 
 pub(super) const KIND: Kind = Kind {
@@ -13,8 +13,9 @@ pub(super) const KIND: Kind = Kind {
         "进程在每个事件把自己的 Lamport 时钟加 1。接收消息时，先取自己的时钟与消息携带的时钟中的较大值。",
     ),
     lesson: "lesson/lamport-clocks",
-    pose: |draw| pose(&instance(draw)?),
 };
+
+pub(super) const POSE: Pose = |draw| pose(&instance(draw)?);
 
 struct Instance {
     sketch: Sketch,

@@ -27,29 +27,37 @@ mod vector_clocks;
 mod which_model;
 mod who_can_win;
 
-use super::Kind;
+use super::{Kind, Pose};
 
-/// All kinds, in the order of the course.
-pub const KINDS: &[Kind] = &[
-    retries::KIND,
-    possible_deliveries::KIND,
-    detection_time::KIND,
-    lamport_clocks::KIND,
-    cristian::KIND,
-    vector_clocks::KIND,
-    concurrent_events::KIND,
-    causal_delivery::KIND,
-    snapshot::KIND,
-    quorum_read::KIND,
-    possible_reads::KIND,
-    which_model::KIND,
-    ricart_agrawala::KIND,
-    bully::KIND,
-    who_can_win::KIND,
-    safe_entries::KIND,
-    paxos_value::KIND,
-    commit_times::KIND,
-    serializable::KIND,
-    pbft_replies::KIND,
-    chord_lookup::KIND,
-];
+macro_rules! kinds {
+    ($($kind:ident,)+) => {
+        /// All kinds, in the order of the course.
+        pub const KINDS: &[Kind] = &[$($kind::KIND),+];
+        /// The code of each. It stands apart, so that the page can read addresses before it has that.
+        pub(super) const POSES: &[Pose] = &[$($kind::POSE),+];
+    };
+}
+
+kinds! {
+    retries,
+    possible_deliveries,
+    detection_time,
+    lamport_clocks,
+    cristian,
+    vector_clocks,
+    concurrent_events,
+    causal_delivery,
+    snapshot,
+    quorum_read,
+    possible_reads,
+    which_model,
+    ricart_agrawala,
+    bully,
+    who_can_win,
+    safe_entries,
+    paxos_value,
+    commit_times,
+    serializable,
+    pbft_replies,
+    chord_lookup,
+}

@@ -3,7 +3,7 @@
 use super::numbered_nodes::{id, listed, name, shuffled};
 use crate::practice::draw::Draw;
 use crate::practice::play::Play;
-use crate::practice::{Answer, Choice, Explanation, Form, Kind, Picks, Problem, Scene, Size};
+use crate::practice::{Answer, Choice, Explanation, Form, Kind, Picks, Pose, Problem, Scene, Size};
 use netsplit_protocols::picture::PictureKind;
 use netsplit_sim::{Span, Time};
 use netsplit_text::{Bilingual, told, words};
@@ -18,8 +18,9 @@ pub(super) const KIND: Kind = Kind {
          只有它们都没有报告值时，才可以提议自己的值。",
     ),
     lesson: "lesson/duelling-proposers",
-    pose: |draw| pose(&instance(draw)?),
 };
+
+pub(super) const POSE: Pose = |draw| pose(&instance(draw)?);
 
 const VALUES: [&str; 5] = ["A", "B", "C", "D", "E"];
 /// The promises are on their way back...

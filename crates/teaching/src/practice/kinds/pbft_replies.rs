@@ -4,7 +4,7 @@ use super::numbered_nodes::{id, listed, name, shuffled};
 use crate::practice::draw::Draw;
 use crate::practice::play::Play;
 use crate::practice::wording::sentences;
-use crate::practice::{Answer, Counted, Explanation, Field, Form, Kind, Problem, Quantity, Scene, Size};
+use crate::practice::{Answer, Counted, Explanation, Field, Form, Kind, Pose, Problem, Quantity, Scene, Size};
 use netsplit_protocols::picture::PictureKind;
 use netsplit_sim::{Span, Time};
 use netsplit_text::{Bilingual, told, words};
@@ -18,8 +18,9 @@ pub(super) const KIND: Kind = Kind {
         "最多 f 个副本有故障时，PBFT 客户端收到 f + 1 个不同副本的相同结果就接受，因为其中必有一个是正确的。3f + 1 个副本彼此之间则需要 2f + 1 个副本组成的 Quorum。",
     ),
     lesson: "lesson/liars",
-    pose: |draw| pose(&instance(draw)?),
 };
+
+pub(super) const POSE: Pose = |draw| pose(&instance(draw)?);
 
 /// The request is on its way. Later, the picture would say how many votes are needed.
 const REQUESTED: Time = Time(Span::millis(9).0);

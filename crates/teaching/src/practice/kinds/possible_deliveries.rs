@@ -3,7 +3,7 @@
 use super::stop_and_wait::{Fate, RECEIVER, Run, SENDER, StopAndWait, TEXTS, diagram, send};
 use crate::practice::draw::Draw;
 use crate::practice::wording::{and, sentences};
-use crate::practice::{Answer, Counted, Explanation, Field, Form, Kind, Problem, Quantity, Scene};
+use crate::practice::{Answer, Counted, Explanation, Field, Form, Kind, Pose, Problem, Quantity, Scene};
 use netsplit_sim::{Intervention, MsgId};
 use netsplit_text::{Bilingual, told, words};
 
@@ -15,8 +15,9 @@ pub(super) const KIND: Kind = Kind {
         "没有收到确认的尝试，可能到达了，也可能没有。确认只能证明至少交付了一次。发送方一旦重试，只有接收方能识别重复，才能保证至多交付一次。",
     ),
     lesson: "lesson/messages-get-lost",
-    pose: |draw| pose(&instance(draw)?),
 };
+
+pub(super) const POSE: Pose = |draw| pose(&instance(draw)?);
 
 struct Instance {
     /// The sender gives a message up after so many tries.

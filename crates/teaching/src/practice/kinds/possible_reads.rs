@@ -2,7 +2,7 @@
 
 use super::history::{self, Action, Bar, Servers, bars_only, chain, judge};
 use crate::practice::draw::Draw;
-use crate::practice::{Answer, Choice, Explanation, Form, Kind, Picks, Problem, Scene, Size};
+use crate::practice::{Answer, Choice, Explanation, Form, Kind, Picks, Pose, Problem, Scene, Size};
 use netsplit_histories::verdict::{Level, Verdict};
 use netsplit_sim::{NodeId, Span, Time};
 use netsplit_text::{Bilingual, told, words};
@@ -16,8 +16,9 @@ pub(super) const KIND: Kind = Kind {
         "在线性一致的存储中，每个操作都在请求与响应之间的某个瞬间生效。重叠的操作谁先生效都可以，但所有读取必须符合同一个顺序。",
     ),
     lesson: "lesson/linearizability",
-    pose: |draw| pose(&instance(draw)?),
 };
+
+pub(super) const POSE: Pose = |draw| pose(&instance(draw)?);
 
 /// What three appends can leave, once one has taken effect.
 const TEXTS: &str = "a b c ab ac ba bc ca cb abc acb bac bca cab cba";

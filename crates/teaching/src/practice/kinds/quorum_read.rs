@@ -3,7 +3,7 @@
 use crate::practice::draw::Draw;
 use crate::practice::play::Play;
 use crate::practice::wording::{and, sentences};
-use crate::practice::{Answer, Choice, Explanation, Form, Kind, Picks, Problem, Scene};
+use crate::practice::{Answer, Choice, Explanation, Form, Kind, Picks, Pose, Problem, Scene};
 use netsplit_protocols::picture::PictureKind;
 use netsplit_run::Tree;
 use netsplit_sim::{Intervention, NodeId};
@@ -17,8 +17,9 @@ pub(super) const KIND: Kind = Kind {
         "Quorum 读返回 N 个副本中 R 个副本里最新的版本。只有 R + W > N 时，它才一定会遇到保存着某次写入的 W 个副本之一。",
     ),
     lesson: "lesson/quorums",
-    pose: |draw| pose(&instance(draw)?),
 };
+
+pub(super) const POSE: Pose = |draw| pose(&instance(draw)?);
 
 /// A run reaches every such state: each write arrived at the replicas that have it or a later one, which are at least W, and its
 /// other copies were lost.

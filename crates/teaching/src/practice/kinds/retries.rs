@@ -3,7 +3,7 @@
 use super::stop_and_wait::{Fate, RECEIVER, Run, SENDER, StopAndWait, TEXTS};
 use crate::practice::draw::Draw;
 use crate::practice::wording::{and, sentences};
-use crate::practice::{Answer, Counted, Explanation, Field, Form, Kind, Problem, Quantity, Scene};
+use crate::practice::{Answer, Counted, Explanation, Field, Form, Kind, Pose, Problem, Quantity, Scene};
 use netsplit_text::{Bilingual, told, words};
 
 pub(super) const KIND: Kind = Kind {
@@ -14,8 +14,9 @@ pub(super) const KIND: Kind = Kind {
         "发送方分不清丢的是消息还是确认，两种情况都会重试。所以除非接收方能识别重复，同一条消息可能被交付两次。",
     ),
     lesson: "lesson/messages-get-lost",
-    pose: |draw| pose(&instance(draw)?),
 };
+
+pub(super) const POSE: Pose = |draw| pose(&instance(draw)?);
 
 struct Instance {
     messages: usize,

@@ -6,7 +6,7 @@ use super::numbered_nodes::{any_of, first_mistake, id, listed, name, shuffled};
 use crate::practice::draw::Draw;
 use crate::practice::play::Play;
 use crate::practice::wording::sentences;
-use crate::practice::{Answer, Choice, Explanation, Form, Kind, Picks, Problem, Scene, Size};
+use crate::practice::{Answer, Choice, Explanation, Form, Kind, Picks, Pose, Problem, Scene, Size};
 use netsplit_protocols::picture::PictureKind;
 use netsplit_run::Tree;
 use netsplit_sim::{Intervention, Span};
@@ -21,8 +21,9 @@ pub(super) const KIND: Kind = Kind {
         "在 Ricart-Agrawala 算法中，节点在临界区内，或自己有更早的请求在等待时，会推迟别人的请求。时间戳小的更早，相同时按节点编号。得到所有其他节点的许可后才能进入。",
     ),
     lesson: "mutual-exclusion/intro",
-    pose: |draw| pose(&instance(draw)?),
 };
+
+pub(super) const POSE: Pose = |draw| pose(&instance(draw)?);
 
 const LATENCY: Span = Span::millis(10);
 

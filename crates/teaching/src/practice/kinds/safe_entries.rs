@@ -4,7 +4,7 @@ use super::numbered_nodes::{id, listed, name};
 use super::raft_logs::{Logs, end, leads, scene, voters};
 use crate::practice::draw::Draw;
 use crate::practice::play::Play;
-use crate::practice::{Answer, Counted, Explanation, Field, Form, Kind, Problem, Quantity};
+use crate::practice::{Answer, Counted, Explanation, Field, Form, Kind, Pose, Problem, Quantity};
 use netsplit_sim::{Span, Time};
 use netsplit_text::{told, words};
 
@@ -17,8 +17,9 @@ pub(super) const KIND: Kind = Kind {
         "只要缺少某个条目的服务器还能当选，这个 Raft 条目就可能被覆盖。在条目自己的任期内复制到多数派，就排除了这种可能；之后才复制则未必。",
     ),
     lesson: "raft/figure-8-rule-off",
-    pose: |draw| pose(&instance(draw)?),
 };
+
+pub(super) const POSE: Pose = |draw| pose(&instance(draw)?);
 
 /// By then a new leader has brought every log in line with its own.
 const REPAIRED: Time = Time(Span::millis(140).0);

@@ -3,7 +3,7 @@
 use super::history::BUDGET;
 use crate::practice::draw::Draw;
 use crate::practice::play::Play;
-use crate::practice::{Answer, Choice, Explanation, Form, Kind, Picks, Problem, Scene};
+use crate::practice::{Answer, Choice, Explanation, Form, Kind, Picks, Pose, Problem, Scene};
 use netsplit_histories::transactions::register::Micro;
 use netsplit_histories::transactions::{self, Isolation, Report, Status, Transaction};
 use netsplit_histories::verdict::Verdict;
@@ -20,8 +20,9 @@ pub(super) const KIND: Kind = Kind {
         "不同事务的两步若访问同一个键，且至少有一步是写，它们就冲突。如果某个串行顺序保持了每一对冲突的先后，这个调度就是冲突可串行化的。",
     ),
     lesson: "region-kv/write-skew",
-    pose: |draw| pose(&instance(draw)?),
 };
+
+pub(super) const POSE: Pose = |draw| pose(&instance(draw)?);
 
 /// A database without concurrency control. Each transaction writes its own number.
 const SCRIPT: &str = r#"kind transaction {

@@ -4,7 +4,7 @@ use super::sketch::{Action, Sketch};
 use crate::practice::draw::Draw;
 use crate::practice::drawn::Drawn;
 use crate::practice::wording::sentences;
-use crate::practice::{Answer, Counted, Explanation, Field, Form, Kind, Problem, Quantity};
+use crate::practice::{Answer, Counted, Explanation, Field, Form, Kind, Pose, Problem, Quantity};
 use netsplit_analysis::drawing::{DrawnEvent, EventEffect};
 use netsplit_run::drawing::Position;
 use netsplit_sim::NodeId;
@@ -19,8 +19,9 @@ pub(super) const KIND: Kind = Kind {
         "节点在发起快照或收到第一个标记时记录自己的状态。在 FIFO 信道上，信道的状态就是此后、该信道的标记之前从它到达的消息。",
     ),
     lesson: "lesson/a-consistent-snapshot",
-    pose: |draw| pose(&instance(draw)?),
 };
+
+pub(super) const POSE: Pose = |draw| pose(&instance(draw)?);
 
 struct Instance {
     sketch: Sketch,

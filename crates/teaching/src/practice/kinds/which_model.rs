@@ -2,7 +2,7 @@
 
 use super::history::{self, Action, BUDGET, Bar, Servers, bars_only, chain, judge};
 use crate::practice::draw::Draw;
-use crate::practice::{Answer, Choice, Explanation, Form, Kind, Picks, Problem, Size};
+use crate::practice::{Answer, Choice, Explanation, Form, Kind, Picks, Pose, Problem, Size};
 use netsplit_histories::causal::judge_convergence;
 use netsplit_histories::kv::Key;
 use netsplit_histories::sequential;
@@ -19,8 +19,9 @@ pub(super) const KIND: Kind = Kind {
          因果一致性只要求每个客户端先看到一次写入所依赖的写入，再看到它。",
     ),
     lesson: "theory/models",
-    pose: |draw| pose(&instance(draw)?),
 };
+
+pub(super) const POSE: Pose = |draw| pose(&instance(draw)?);
 
 /// The strongest first. The choices are these, and then none of them.
 const MODELS: [(Level, Words); 3] = [

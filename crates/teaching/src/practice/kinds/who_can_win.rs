@@ -4,7 +4,7 @@ use super::numbered_nodes::{any_of, first_mistake, listed, name};
 use super::raft_logs::{Logs, end, leads, scene, voters};
 use crate::practice::draw::Draw;
 use crate::practice::wording::sentences;
-use crate::practice::{Answer, Explanation, Kind, Problem};
+use crate::practice::{Answer, Explanation, Kind, Pose, Problem};
 use netsplit_text::{Bilingual, told, words};
 
 pub(super) const KIND: Kind = Kind {
@@ -16,8 +16,9 @@ pub(super) const KIND: Kind = Kind {
         "Raft 候选人需要多数票，包括自己的一票。如果投票者的日志比候选人的新，它就会拒绝：最后一个条目的任期更大，或任期相同而日志更长。",
     ),
     lesson: "lesson/a-log-that-a-majority-keeps",
-    pose: |draw| pose(&instance(draw)?),
 };
+
+pub(super) const POSE: Pose = |draw| pose(&instance(draw)?);
 
 struct Instance {
     logs: Logs,

@@ -7,6 +7,7 @@ use crate::app::panels::widgets::controls::act;
 use crate::app::panels::widgets::guide::{Forward, side_way};
 use crate::app::panels::widgets::loaded::use_loaded;
 use crate::app::state::lessons::course::item::{self, Item};
+use netsplit_parts::later;
 use netsplit_teaching::address::Address;
 use netsplit_teaching::course::Chapter;
 use netsplit_teaching::lesson::of_protocol;
@@ -76,7 +77,12 @@ fn next_label(app: &App, next: usize, start: Words) -> Html {
 /// A word, and then the title of the item with this index.
 pub(super) fn item_label(app: &App, index: usize, start: Words) -> Html {
     let address = app.state().course.listing.address(index).cloned();
-    html! { <>{ app.say(start) }if let Some(address) = address { <ItemTitle {address} /> }</> }
+    let title = address.and_then(|address| {
+        later!(|address: Address| -> Html {
+            html! { <ItemTitle {address} /> }
+        })
+    });
+    html! { <>{ app.say(start) }{ for title }</> }
 }
 
 #[derive(Properties, PartialEq)]

@@ -3,6 +3,7 @@
 mod fit;
 
 use crate::app::browser;
+use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::panels::gallery::front_page;
 use crate::app::panels::lessons::{chapter, lesson, notes, practice, theory};
@@ -11,6 +12,7 @@ use crate::app::panels::use_app;
 use crate::app::panels::widgets::guide::{Content, LEAD};
 use crate::app::state::shell::guide::Guide;
 use crate::locale::word;
+use netsplit_parts::later;
 use yew::prelude::*;
 
 #[component]
@@ -38,11 +40,11 @@ pub(crate) fn GuidePanel() -> Html {
         Guide::Welcome => front_page::guide(&app),
         Guide::Notes if state.ui.welcome => front_page::after_notes(&app, notes::guide(&app)),
         Guide::Notes => notes::guide(&app),
-        Guide::Description => lesson::with_last_step(&app, description::guide(&app)),
-        Guide::Chapter => chapter::guide(&app),
-        Guide::Lesson | Guide::Puzzle => lesson::guide(&app),
-        Guide::Practice => practice::guide(&app),
-        Guide::Theory => theory::guide(&app),
+        Guide::Description if state.explored_step().is_none() => description::guide(&app),
+        _ => {
+            let app = &app;
+            later!(|app: &App, guide: Guide| -> Content { of_course(app, guide) }).unwrap_or_default()
+        }
     };
     let back_label = app.say(if guide == Guide::Practice { word::TO_PROBLEM } else { word::STEP_BEFORE });
     // It shares its height with the figure, the pseudo-code or a run beside code.
@@ -67,5 +69,16 @@ pub(crate) fn GuidePanel() -> Html {
                 }
             </div>
         </aside>
+    }
+}
+
+/// The content of the guides that only the tools open.
+fn of_course(app: &App, guide: Guide) -> Content {
+    match guide {
+        Guide::Welcome | Guide::Notes | Guide::Description => lesson::with_last_step(app, description::guide(app)),
+        Guide::Chapter => chapter::guide(app),
+        Guide::Lesson | Guide::Puzzle => lesson::guide(app),
+        Guide::Practice => practice::guide(app),
+        Guide::Theory => theory::guide(app),
     }
 }

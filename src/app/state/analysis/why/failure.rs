@@ -10,6 +10,7 @@ use netsplit_draw::Lit;
 use netsplit_exchange::Sequence;
 use netsplit_run::{Capabilities, Cursor, Session, View};
 use netsplit_sim::NodeId;
+use netsplit_text::SharedSort;
 use netsplit_text::{Bilingual, Words, told, words};
 use std::collections::BTreeMap;
 
@@ -164,7 +165,7 @@ impl Why {
         if passed.len() == story.steps.len() {
             // A variable may conflict with its own earlier value, so the latest one counts.
             let mut conflicts: Vec<&Conflict> = story.conflicts.iter().rev().collect();
-            conflicts.sort_by_key(|conflict| conflict.step);
+            conflicts.shared_sort_by_key(|conflict| conflict.step);
             for conflict in conflicts {
                 marks.extend(conflict.node.map(|node| (node, mark(conflict, language))));
             }

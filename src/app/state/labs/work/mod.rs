@@ -6,6 +6,7 @@ use super::sites::{self, Entries, Part, Site, UNKNOWN};
 use crate::app::browser;
 use crate::app::state::editor::drafts;
 use crate::app::state::lessons::progress_keys::{ENTERED, PLACE, SHOWN, TAKEN};
+use netsplit_text::CollectMap;
 use netsplit_text::SharedSort;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -48,7 +49,7 @@ impl Work {
             entries.extend(both.map(|both| (key, both)));
         }
         let neighbours = site.neighbours();
-        let mut others = BTreeMap::from_iter(neighbours.iter().map(|other| (other.path.clone(), other.own_work())));
+        let mut others = neighbours.iter().map(|other| (other.path.clone(), other.own_work())).collect_map();
         if !site.inherits() && !neighbours.iter().any(Site::inherits) {
             let unknown = others.entry(UNKNOWN.to_owned()).or_default();
             for (key, earlier) in Part::Earlier.entries() {

@@ -29,6 +29,7 @@ use netsplit_run::{
 use netsplit_sim::{EventId, MsgId, MsgName, NodeId, Planned, Prominence, Span, Time, Violation};
 use netsplit_teaching::lesson::Direction;
 use notes::RunNotes;
+pub(crate) use notes::reading_time;
 use pictures::Pictures;
 use roles::Roles;
 use std::cell::RefCell;

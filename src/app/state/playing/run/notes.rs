@@ -282,13 +282,17 @@ impl CurrentRun {
 
     /// Playing has come to a note. It stops at the last one, and else waits until a reader has had time for it.
     pub fn linger(&mut self) {
-        let letters = self.note().map_or(0, |note| note.text.en.chars().count());
         if self.notes.stops_at_next || self.next_note().is_none() {
             self.set_playing(false);
         } else {
-            self.notes.lingers = TO_LOOK + TO_READ_LETTER * letters as f64;
+            self.notes.lingers = self.note().map_or(TO_LOOK, reading_time);
         }
     }
+}
+
+/// How long playing waits at a note, in milliseconds.
+pub(crate) fn reading_time(note: &PlacedNote) -> f64 {
+    TO_LOOK + TO_READ_LETTER * note.text.en.chars().count() as f64
 }
 
 /// Plays on to the first violation, or else to the end.

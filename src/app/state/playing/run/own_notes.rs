@@ -2,7 +2,6 @@
 
 use super::CurrentRun;
 use super::notes::Source;
-use netsplit_run::edits::undone;
 use netsplit_run::file::FileError;
 use netsplit_run::notes::SearchResult;
 use netsplit_run::{Cursor, Scenario};
@@ -68,9 +67,8 @@ impl CurrentRun {
     }
     /// The run's scenario with the original script, if it is the find of a changed one.
     pub fn without_change(&self) -> Option<Scenario> {
-        let (scenario, edits) = (self.session.scenario(), &self.search_result()?.edits);
-        let original = undone(scenario.script().filter(|_| !edits.is_empty())?, edits)?;
-        Some(scenario.clone().with_script(&original))
+        let scenario = self.session.scenario();
+        Some(scenario.clone().with_script(&self.search_result()?.original_script(scenario)?))
     }
     /// Whether the run is the one that their file shows with the rule on.
     pub fn is_own_with_rule(&self) -> bool {

@@ -3,8 +3,7 @@
 use super::Reader;
 use super::direction::filter;
 use super::lesson::{bilingual, of_gallery, only_text, pair, scenario, text, translated, written};
-use crate::catalogue;
-use crate::edits::{Edit, undone};
+use crate::edits::Edit;
 use crate::file::misread::Misread;
 use crate::file::value::{Fields, Read, Value};
 use crate::lesson::{Show, Step, Written};
@@ -13,6 +12,7 @@ use crate::notes::{LONGEST_ANSWER, LONGEST_NOTE, LONGEST_TITLE, MOST_NOTES, Note
 use crate::open::open_unhashed;
 use crate::problem::Problem;
 use crate::stored::config::set_config;
+use crate::{catalogue, gallery};
 use netsplit_protocols::picture::PictureKind;
 use netsplit_protocols::{Impossible, Words, words};
 use netsplit_sim::{EventId, told};
@@ -46,7 +46,7 @@ pub(in crate::stored::file) fn notes(
     check_length(&mut top, "question", question.as_ref(), LONGEST_TITLE)?;
     let answer = pair(&mut top, "answer", "answer-zh")?;
     check_length(&mut top, "answer", answer.as_ref(), LONGEST_ANSWER)?;
-    let next = top.read("next", |value| Ok(of_gallery(&value)?.name))?;
+    let next = top.read("next", name_in_gallery)?;
     let allowed = pair(&mut top, "allowed", "allowed-zh")?;
     check_length(&mut top, "allowed", allowed.as_ref(), LONGEST_TITLE)?;
     let Ok(about) = crate::check::protocol(&scenario) else { return top.bad(catalogue::unknown(&scenario.protocol)) };
@@ -56,19 +56,25 @@ pub(in crate::stored::file) fn notes(
     let show = unless_outdated(given.is_some(), top.read("show", |value| reader.show(value, &usual)))?.unwrap_or(usual);
     let notes = top.read("note", |value| reader.notes(&value, &show))?.unwrap_or_default();
     let search = top.read("search", |value| search(value, &scenario))?;
-    let original = search.as_ref().and_then(|it| original_script(it, &scenario));
+    let original = search.as_ref().and_then(|it| it.original_script(&scenario));
     let with_rule = top.read("with-rule", |value| reader.with_rule(&value, &show, original.as_deref()));
     let with_rule = unless_outdated(given.is_some(), with_rule)?;
     top.done()?;
     Ok(Notes { text: file.to_owned(), title, question, answer, next, allowed, scenario, notes, with_rule, search })
 }
 
+/// It reads no file, because the page may not have that yet.
+fn name_in_gallery(value: Value<'_, '_>) -> Read<String> {
+    if gallery::has(value.text()?) { value.string() } else { Ok(of_gallery(&value)?.name) }
+}
+
 fn search(table: Value<'_, '_>, scenario: &Scenario) -> Read<SearchResult> {
     let mut fields = table.table()?;
     let acts_at = fields.read("acts-at", events)?.unwrap_or_default();
     let edits = fields.read("edits", |value| value.tables()?.into_iter().map(edit).collect())?.unwrap_or_default();
-    let search = SearchResult { edits, acts_at };
-    if !search.edits.is_empty() && original_script(&search, scenario).is_none() {
+    let is_generated = fields.read("generated", Value::bool)?.unwrap_or(false);
+    let search = SearchResult { edits, acts_at, is_generated };
+    if !search.edits.is_empty() && search.original_script(scenario).is_none() {
         return fields.need("edits")?.bad(Problem::Impossible(Impossible::new("edits", NO_SUCH_EDITS)));
     }
     fields.done()?;
@@ -87,10 +93,6 @@ fn edit(mut fields: Fields<'_, '_>) -> Read<Edit> {
     let (was, now) = (lines(fields.need("was")?)?, lines(fields.need("now")?)?);
     fields.done()?;
     Ok(Edit { line, was, now })
-}
-
-fn original_script(search: &SearchResult, scenario: &Scenario) -> Option<String> {
-    if search.edits.is_empty() { None } else { undone(scenario.script()?, &search.edits) }
 }
 
 /// Own notes stay when their author removes a node. If the run `may_have_changed`, a key that names such a node is left out.

@@ -9,6 +9,8 @@ mod primitives;
 mod unpack;
 mod view;
 
+use crate::stored::config::SCRIPT;
+use crate::tree::Tree;
 use netsplit_histories::verdict::Level;
 use netsplit_sim::{Control, Latency, Link as Behaviour, PlanPart, Ratio, Span};
 pub(super) use pack::entries;
@@ -27,6 +29,15 @@ pub(super) struct Link {
     selection: Option<WireSelection>,
     view: u32,
     places: Few<(u16, u16, u16), 2_000>,
+}
+
+impl Link {
+    /// Replaces the script, if the scenario has one.
+    pub fn set_script(&mut self, script: String) {
+        if let Some((_, value)) = self.scenario.config.0.iter_mut().find(|(key, _)| key == SCRIPT) {
+            *value = Json::from(&Tree::Text(script));
+        }
+    }
 }
 
 #[derive(Serialize, Deserialize)]

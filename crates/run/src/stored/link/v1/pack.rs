@@ -59,11 +59,8 @@ impl From<&Scenario> for WireScenario {
 }
 
 fn gallery_has_prose(scenario: &Scenario) -> bool {
-    gallery::find(&scenario.name).is_some_and(|original| {
-        original.protocol == scenario.protocol
-            && original.prose == scenario.prose
-            && original.prose_zh == scenario.prose_zh
-    })
+    gallery::find(&scenario.name)
+        .is_some_and(|original| original.prose == scenario.prose && original.prose_zh == scenario.prose_zh)
 }
 
 pub fn entries(planned: &[Planned<Tree>]) -> Few<WireEntry, 20_000> {

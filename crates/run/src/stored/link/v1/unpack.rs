@@ -35,10 +35,7 @@ impl WireScenario {
     fn unpack(self) -> Result<Scenario, Unplayable> {
         let (prose, prose_zh) = match self.prose {
             Some((prose, prose_zh)) => (prose.unpack(), prose_zh.map(WireProse::unpack)),
-            None => gallery::find(&self.name)
-                .filter(|original| original.protocol == self.protocol)
-                .map(|original| (original.prose, original.prose_zh))
-                .unwrap_or_default(),
+            None => gallery::find(&self.name).map(|original| (original.prose, original.prose_zh)).unwrap_or_default(),
         };
         let mut configured = Scenario::new(&self.protocol);
         for (key, value) in self.config.0 {
