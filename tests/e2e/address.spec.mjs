@@ -72,13 +72,13 @@ test("when a browser has thrown at a change, the address catches up, and Back le
 });
 
 test("Share offers a file for a link that is too long for a chat, and for a run that is too large for a link", async () => {
-  const { page } = await open("#script/textbook-raft", COPYING);
+  const { page } = await open("#script/outbox", COPYING);
   const { hash } = await run(page);
   const link = await saved(page, "save-link");
   await go(page, "ping/intro");
   await stands(page, { scenario: "ping/intro" });
   await drop(page, ...link);
-  await stands(page, { hash, scenario: "script/textbook-raft", standing: "verified" });
+  await stands(page, { hash, scenario: "script/outbox", standing: "verified" });
 
   const put = `{ put = { key = "x", value = "${"v".repeat(400)}" } },`;
   await drop(page, "large.toml", `protocol = "raft-kv"\nuntil = "1s"\n${`[[workload]]\nat = "c1"\nevery = "10s"\nops = [${put.repeat(64)}]\n`.repeat(90)}`);

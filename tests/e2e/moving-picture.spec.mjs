@@ -32,6 +32,7 @@ test("a told run waits at each note, and gives the same file wherever the page s
 test("a stretch can be dark and be stopped, and a wrong one is refused with its reason", async () => {
   const { page, errors } = await open("#raft/calm", CALM);
   await share(page, "save-gif");
+  await page.locator('#moving-picture [value="stretch"]').check();
   const type = async (from, to) => {
     await page.locator('#moving-picture [name="from"]').fill(from);
     await page.locator('#moving-picture [name="to"]').fill(to);

@@ -9,8 +9,7 @@ use crate::tolerance::early_timeouts::planned_faults;
 use netsplit_run::{Capabilities, Session, faults, program};
 use netsplit_sim::trace::{Fate, FaultRow, MessageRow, What};
 use netsplit_sim::{Bilingual, EventId, InterventionKind, MsgId, MsgName, NodeId, told};
-use netsplit_text::CollectSet;
-use netsplit_text::SharedSort;
+use netsplit_text::{CollectSet, SharedSort};
 use serde_json::Value;
 use std::collections::BTreeMap;
 

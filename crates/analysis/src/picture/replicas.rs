@@ -4,8 +4,7 @@ use super::{card_of, cards};
 use netsplit_run::Session;
 use netsplit_sim::card::{Card, Item, MOST_VALUES, Row, RowKind};
 use netsplit_sim::{Bilingual, Condition, NodeId};
-use netsplit_text::CollectSet;
-use netsplit_text::SharedSort;
+use netsplit_text::{CollectSet, SharedSort};
 use std::collections::BTreeSet;
 use std::ops::Range;
 

@@ -10,8 +10,7 @@ use netsplit_sim::trace::{EventRow, Fate, MessageRow, What};
 use netsplit_sim::{
     EventId, Intervention, Link, Moment, MsgId, MsgName, NodeId, Planned, Ratio, Shape, Span, Time, Trace, in_order,
 };
-use netsplit_text::CollectSet;
-use netsplit_text::SharedSort;
+use netsplit_text::{CollectSet, SharedSort};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// More requests than this are not put on the timeline.

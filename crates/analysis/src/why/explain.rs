@@ -13,8 +13,7 @@ use crate::flaws::TEST_PASSES;
 use netsplit_run::{Capabilities, Scenario, Session};
 use netsplit_sim::EventId;
 use netsplit_sim::trace::What;
-use netsplit_text::CollectMap;
-use netsplit_text::CollectSet;
+use netsplit_text::{CollectMap, CollectSet};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The changes and messages of so many events before a failure are looked at, and of so many after an earlier fact.

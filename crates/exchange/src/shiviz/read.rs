@@ -8,9 +8,8 @@ use super::{CLOCK_FIRST, Event, Execution, Log, LogError, MOST_EVENTS, MOST_HOST
 use super::{clock, govector, header};
 use crate::pattern::{Found, Regex, TooLong};
 use netsplit_sim::NodeId;
-use netsplit_text::CollectMap;
-use netsplit_text::CollectSet;
 use netsplit_text::words::shortened;
+use netsplit_text::{CollectMap, CollectSet};
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;

@@ -1,8 +1,7 @@
 //! Arrows between the nodes of the picture, which stay while messages come and go: next hops, or who told whom.
 
-use netsplit_sim::NodeId;
-use netsplit_sim::SharedSort;
 use netsplit_sim::card::{Item, Row};
+use netsplit_sim::{NodeId, SharedSort};
 
 /// What [`Entry::arrows`](crate::Entry::arrows) gives.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]

@@ -3,9 +3,8 @@
 use netsplit_common::shared::commit::log::{self, Record};
 use netsplit_common::shared::commit::{Doubt, Holdings, Op, Outcome, Ret, Text, Txn};
 use netsplit_common::transactions::GIVEN;
-use netsplit_sim::SharedSort;
 use netsplit_sim::card::{Card, Content, Item, Row, Value, Words, words};
-use netsplit_sim::{Time, told};
+use netsplit_sim::{SharedSort, Time, told};
 
 const DECISION: Words = words("decision", "决定");
 

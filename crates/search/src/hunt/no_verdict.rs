@@ -7,8 +7,7 @@ use netsplit_run::branches::Branches;
 use netsplit_run::link::encode;
 use netsplit_run::program::maelstrom::{Missing, is_too_hard, missing};
 use netsplit_run::{Link, Recorded, Scenario, Session, View, open, program};
-use netsplit_text::SharedSort;
-use netsplit_text::{Bilingual, Localise, told};
+use netsplit_text::{Bilingual, Localise, SharedSort, told};
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
 

@@ -17,8 +17,7 @@ use netsplit_run::{Capabilities, Recorded, Session, open_to_judge, program, scri
 use netsplit_script::script::NO_MISTAKES;
 use netsplit_sim::trace::What;
 use netsplit_sim::{Bilingual, EventId, MsgId, NodeId, Shape, told};
-use netsplit_text::CollectMap;
-use netsplit_text::CollectSet;
+use netsplit_text::{CollectMap, CollectSet};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::ControlFlow;

@@ -8,8 +8,7 @@ use crate::hunt::Covered;
 use netsplit_run::{Scenario, script, sometimes};
 use netsplit_script::{Design, SourceLine, parameter_values};
 use netsplit_sim::Trace;
-use netsplit_text::SharedSort;
-use netsplit_text::{Bilingual, Localise, told};
+use netsplit_text::{Bilingual, Localise, SharedSort, told};
 use std::collections::BTreeMap;
 
 /// Code that ran before the edit, and in no run after it.

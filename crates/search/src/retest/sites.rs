@@ -9,8 +9,7 @@ use netsplit_analysis::steps::{Action, Followed, Step, Steps};
 use netsplit_run::{Recorded, Session};
 use netsplit_sim::trace::What;
 use netsplit_sim::{Condition, EventId, MsgId, MsgName, NodeId, Time};
-use netsplit_text::CollectMap;
-use netsplit_text::CollectSet;
+use netsplit_text::{CollectMap, CollectSet};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Later differences mostly follow from the first ones.

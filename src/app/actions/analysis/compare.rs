@@ -1,8 +1,7 @@
 //! Comparing the run with another branch.
 
 use crate::app::actions::playing::{edit, run};
-use crate::app::handle::App;
-use crate::app::handle::with_tools;
+use crate::app::handle::{App, with_tools};
 use crate::app::state::State;
 use crate::app::state::analysis::comparison::{ComparisonState, MOST};
 use crate::app::state::editor::program::{Pending, digest};

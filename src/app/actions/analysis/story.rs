@@ -2,8 +2,7 @@
 
 use crate::app::actions::playing::run;
 use crate::app::browser;
-use crate::app::handle::App;
-use crate::app::handle::with_tools;
+use crate::app::handle::{App, with_tools};
 use crate::app::state::State;
 use crate::app::state::analysis::why::{Autoplay, InterruptedStory, Rewound, Why};
 use crate::app::state::playing::run::MOST_AT_ONCE;

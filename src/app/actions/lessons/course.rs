@@ -2,8 +2,7 @@
 
 use crate::app::actions::shell::dialog;
 use crate::app::browser;
-use crate::app::handle::App;
-use crate::app::handle::with_tools;
+use crate::app::handle::{App, with_tools};
 use crate::app::state::lessons::course::{Listing, order_to_continue};
 use crate::app::state::lessons::progress;
 use crate::app::state::shell::ui::{Dialog, Shelf};

@@ -6,8 +6,7 @@
 use crate::app::actions::analysis::compare;
 use crate::app::actions::playing::run;
 use crate::app::actions::shell::{dialog, link, view};
-use crate::app::handle::App;
-use crate::app::handle::with_tools;
+use crate::app::handle::{App, with_tools};
 use crate::app::state::lessons::note_form::{Entries, NoteForm};
 use crate::app::state::playing::run::CurrentRun;
 use crate::app::state::searches::told_find;

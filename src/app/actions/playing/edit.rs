@@ -2,8 +2,7 @@
 
 use super::run;
 use crate::app::actions::shell::link;
-use crate::app::handle::App;
-use crate::app::handle::with_tools;
+use crate::app::handle::{App, with_tools};
 use crate::app::state::playing::replaced_run::{self, REMEMBERED, ReplacedRun};
 use crate::app::state::playing::run::{CurrentRun, Standing};
 use crate::app::state::shell::ui::Place;

@@ -3,8 +3,7 @@
 use super::{edit, run};
 use crate::app::actions::shell::{link, view};
 use crate::app::browser;
-use crate::app::handle::App;
-use crate::app::handle::with_tools;
+use crate::app::handle::{App, with_tools};
 use crate::app::state::State;
 use crate::app::state::lessons::lesson::Task;
 use crate::app::state::playing::context_actions::Act;

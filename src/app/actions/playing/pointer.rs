@@ -3,8 +3,7 @@
 use super::{by_hand, edit, interventions, run};
 use crate::app::actions::analysis::compare;
 use crate::app::actions::lessons::{lesson, practice};
-use crate::app::handle::App;
-use crate::app::handle::with_tools;
+use crate::app::handle::{App, with_tools};
 use crate::app::stage::{Board, Gesture};
 use crate::app::state::lessons::lesson_action;
 use crate::app::state::shell::ui::{Inspector, Menu};

@@ -1,8 +1,7 @@
 //! Maps keys to commands, unless the focused element needs the key.
 
 use crate::app::browser;
-use crate::app::handle::App;
-use crate::app::handle::with_tools;
+use crate::app::handle::{App, with_tools};
 use crate::app::state::shell::command::Command;
 use crate::app::state::shell::guide::Guide;
 use crate::app::state::shell::ui::Dialog;

@@ -3,8 +3,7 @@
 use super::course::ways;
 use crate::app::actions::lessons::notes;
 use crate::app::actions::searches::{break_rule, change_rule};
-use crate::app::handle::App;
-use crate::app::handle::with_tools;
+use crate::app::handle::{App, with_tools};
 use crate::app::icons::Icon;
 use crate::app::panels::analysis::badge;
 use crate::app::panels::playing::{description, to_try};

@@ -13,8 +13,7 @@ use netsplit_run::{Recorded, Session};
 use netsplit_script::MISTAKE;
 use netsplit_script::script::running_design;
 use netsplit_sim::{Bilingual, Localise, NodeId, Span, told};
-use netsplit_text::CollectSet;
-use netsplit_text::SharedSort;
+use netsplit_text::{CollectSet, SharedSort};
 use serde_json::Value;
 
 /// So many receivers are named, so many of the rules that a bug switches off, and so many conditions.

@@ -35,9 +35,8 @@ use netsplit_sim::{
     Bilingual, Control, EventId, Intervention, InterventionKind, Moment, MsgId, MsgName, Network, NodeId, Planned,
     Ratio, Target, Time, Trace, in_order, told,
 };
-use netsplit_text::CollectSet;
-use netsplit_text::words;
 use netsplit_text::words::bilingual_list;
+use netsplit_text::{CollectSet, words};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use std::ops::Range;

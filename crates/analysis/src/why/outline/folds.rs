@@ -10,8 +10,7 @@
 
 use super::steps::{Chosen, Importance, Outline};
 use netsplit_sim::EventId;
-use netsplit_text::CollectSet;
-use netsplit_text::SharedSort;
+use netsplit_text::{CollectSet, SharedSort};
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 

@@ -3,9 +3,8 @@
 use super::soft::difference;
 use super::{Algorithm, ClockSync, Msg, Nanos, Settings, View};
 use netsplit_common::picture::{Gauge, Picture, Ruler, mention};
-use netsplit_sim::SharedSort;
 use netsplit_sim::card::Item;
-use netsplit_sim::{Bilingual, NodeId, Time, World, told};
+use netsplit_sim::{Bilingual, NodeId, SharedSort, Time, World, told};
 
 /// More nodes have no room for a lane each.
 const MOST: usize = 24;

@@ -1,9 +1,8 @@
 //! What crashed nodes have kept, for [quorums](crate::Entry::quorums). A crashed node has no view, but what it has stored
 //! or promised still counts, and its card shows that.
 
-use netsplit_sim::SharedSort;
 use netsplit_sim::card::{Card, Item, Row, RowKind};
-use netsplit_sim::{NodeId, Protocol, Span, Time, World};
+use netsplit_sim::{NodeId, Protocol, SharedSort, Span, Time, World};
 
 /// `running`, and the crashed nodes whose cards have a row that `counts`, in ascending order.
 pub fn with_crashed<P: Protocol>(

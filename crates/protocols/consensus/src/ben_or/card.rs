@@ -1,9 +1,8 @@
 //! What the picture shows of Ben-Or's protocol: each process's bit, and the bits that it has heard in this round.
 
 use super::{Bit, Msg, Op, Record, Ret, Settings, Voter};
-use netsplit_sim::SharedSort;
 use netsplit_sim::card::{Card, Content, Item, Row, Value, Words, words};
-use netsplit_sim::{NodeId, told};
+use netsplit_sim::{NodeId, SharedSort, told};
 
 const REPORTS: Words = words("reports", "收到报告");
 const PROPOSALS: Words = words("proposals", "收到提议");

@@ -1,9 +1,8 @@
 //! What the picture shows: whom a member takes for suspected, failed and active, and the news that rides on messages.
 
 use super::{Incarnation, KEY, Member, Msg, Op, Phase, Records, Refusal, Ret, Status};
-use netsplit_sim::SharedSort;
 use netsplit_sim::card::{Card, Content, Item, Row, Words, words};
-use netsplit_sim::{NodeId, told};
+use netsplit_sim::{NodeId, SharedSort, told};
 
 const ACTIVE: Words = words("active", "活跃");
 const FAILED: Words = words("failed", "失效");

@@ -6,9 +6,8 @@ use super::{
 };
 use netsplit_common::shared::disk_card::{entry_at, with_crashed};
 use netsplit_common::shared::{kv, kv_card};
-use netsplit_sim::SharedSort;
 use netsplit_sim::card::{Card, Content, Item, MOST_VALUES, Quorum, Row, RowKind, Topic, Value, Words, words};
-use netsplit_sim::{NodeId, Span, World, told};
+use netsplit_sim::{NodeId, SharedSort, Span, World, told};
 use std::cmp::Reverse;
 
 const VOTED_FOR: Words = words("voted for", "投票给");

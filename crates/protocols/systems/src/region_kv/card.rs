@@ -4,9 +4,8 @@ use super::transaction::Transaction;
 use super::{Answer, Command, Deal, Msg, Op, Order, Outcome, Region, Request, Ret, Routes, State, Status, Text, Txn};
 use netsplit_common::shared::{kv, kv_card};
 use netsplit_raft::raft::{self, Raft};
-use netsplit_sim::SharedSort;
 use netsplit_sim::card::{Card, Content, Item, Row, Value, Words, words};
-use netsplit_sim::{Protocol, told};
+use netsplit_sim::{Protocol, SharedSort, told};
 
 /// `replicas` are the states of a store's regions, each with whether the store leads it.
 pub(super) fn store<'a>(replicas: impl Iterator<Item = (&'a State, bool)>) -> Card {

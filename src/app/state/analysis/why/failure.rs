@@ -10,8 +10,7 @@ use netsplit_draw::Lit;
 use netsplit_exchange::Sequence;
 use netsplit_run::{Capabilities, Cursor, Session, View};
 use netsplit_sim::NodeId;
-use netsplit_text::SharedSort;
-use netsplit_text::{Bilingual, Words, told, words};
+use netsplit_text::{Bilingual, SharedSort, Words, told, words};
 use std::collections::BTreeMap;
 
 /// Without a worker, the page itself explains a run of at most so many events.

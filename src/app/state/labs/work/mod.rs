@@ -6,8 +6,7 @@ use super::sites::{self, Entries, Part, Site, UNKNOWN};
 use crate::app::browser;
 use crate::app::state::editor::drafts;
 use crate::app::state::lessons::progress_keys::{ENTERED, PLACE, SHOWN, TAKEN};
-use netsplit_text::CollectMap;
-use netsplit_text::SharedSort;
+use netsplit_text::{CollectMap, SharedSort};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
