@@ -1,6 +1,7 @@
 // The address bar and links: when the browser refuses a change, when a link is long, and what an address may name.
 
 import assert from "node:assert/strict";
+import { randomBytes } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { launch } from "./browser.mjs";
@@ -72,13 +73,15 @@ test("when a browser has thrown at a change, the address catches up, and Back le
 });
 
 test("Share offers a file for a link that is too long for a chat, and for a run that is too large for a link", async () => {
-  const { page } = await open("#script/outbox", COPYING);
+  const { page } = await open("#ping/hello", COPYING);
+  await drop(page, "long.toml", `[protocol]\nscript = "// ${randomBytes(2000).toString("hex")}\\non start {}"\n`);
+  await stands(page, { scenario: "", playing: "false" });
   const { hash } = await run(page);
   const link = await saved(page, "save-link");
   await go(page, "ping/intro");
   await stands(page, { scenario: "ping/intro" });
   await drop(page, ...link);
-  await stands(page, { hash, scenario: "script/outbox", standing: "verified" });
+  await stands(page, { hash, scenario: "", standing: "verified" });
 
   const put = `{ put = { key = "x", value = "${"v".repeat(400)}" } },`;
   await drop(page, "large.toml", `protocol = "raft-kv"\nuntil = "1s"\n${`[[workload]]\nat = "c1"\nevery = "10s"\nops = [${put.repeat(64)}]\n`.repeat(90)}`);
