@@ -11,9 +11,10 @@ use crate::picture::phases::Rounds;
 use crate::picture::{self, Given, Target};
 use crate::program::{Handler, Known};
 use crate::read::DURABLE;
-use crate::{Disk, Letter, Script, Value, Wrong};
+use crate::{Disk, Letter, Mistake, Script, Value, Wrong};
 use netsplit_common::any::{AnyRecording, AnyWorld};
 use netsplit_common::picture::{Body, LatestRequest, Outgoing, Phases, Picture, PictureKind, Replayed};
+use netsplit_parts::later;
 use netsplit_sim::trace::MessageRow;
 use netsplit_sim::{Bilingual, MsgId, MsgName, NodeId, Time, World, told};
 use netsplit_text::SharedSort;
@@ -101,11 +102,14 @@ impl<'a> Sight<'a> {
     fn run(self, target: Target, handler: &Handler, add: AddMark) -> Option<Bilingual> {
         let Sight { world, deployment, latest, sent } = self;
         let design = &deployment.design;
-        let mut drawing = Drawing { world, deployment, latest, sent, target, add, marks: 0 };
-        let done = Machine::new(design, Scope::Picture, State::default(), &mut drawing)
-            .naming(&deployment.names)
-            .run(handler, []);
-        let mistake = done.err()?;
+        let drawing = &mut Drawing { world, deployment, latest, sent, target, add, marks: 0 };
+        // The page draws every run with this, but only a script's run needs the machine, and has brought it.
+        let done =
+            later!(netsplit_script, |drawing: &mut Drawing<'_, '_>, handler: &Handler| -> Option<Box<Mistake>> {
+                let Deployment { design, names, .. } = drawing.deployment;
+                Machine::new(design, Scope::Picture, State::default(), drawing).naming(names).run(handler, []).err()
+            });
+        let mistake = done??;
         let ((line, _), what) = (mistake.place(&design.text), &mistake.what);
         Some(told!([what], "Line {line} of the script: {what}", "脚本第 {line} 行：{what}"))
     }

@@ -2,9 +2,9 @@
 
 use crate::app::actions::analysis::compare;
 use crate::app::actions::playing::interventions;
-use crate::app::handle::App;
+use crate::app::handle::{App, with_tools};
 use crate::app::icons::{Icon, icon};
-use crate::app::panels::widgets::controls::icon_button;
+use crate::app::panels::widgets::controls::{act, icon_button};
 use crate::app::state::analysis::comparison::{name_of, usual_name};
 use crate::app::state::playing::describe;
 use crate::locale::{Language, word};
@@ -43,10 +43,13 @@ fn row(app: &App, branch: &Branch, on: bool, (from, to, span): (Time, Time, Time
     let usual = usual_name(branch, language);
     let name = name_of(branch, language);
     let beside = app.state().compared.as_ref().is_some_and(|beside| beside.number() == number);
-    let compare = {
-        let app = app.clone();
-        Callback::from(move |_: MouseEvent| if beside { compare::end(&app) } else { compare::begin(&app, number) })
-    };
+    let compare = act(app, move |app| {
+        with_tools!(|app, beside: bool, number: u32| if beside {
+            compare::end(app)
+        } else {
+            compare::begin(app, number)
+        });
+    });
     let rename = {
         let app = app.clone();
         Callback::from(move |event: Event| {

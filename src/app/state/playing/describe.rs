@@ -8,11 +8,12 @@ use netsplit_analysis::why::{deciding_conditions, fault_in_words, moments_of_eve
 use netsplit_analysis::{missed_message_in_words, narrate, variant_name};
 use netsplit_draw::spacetime::Topic;
 use netsplit_exchange::replay::TICK;
+use netsplit_parts::later;
 use netsplit_program::WAKE_TIMER;
 use netsplit_protocols::about::{REFUSALS, UNSUPPORTED};
 use netsplit_protocols::told_line;
 use netsplit_protocols::{Line, label};
-use netsplit_run::{Scenario, form};
+use netsplit_run::{Scenario, Session, form};
 use netsplit_sim::trace::{EventRow, What};
 use netsplit_sim::{Bilingual, EventId, InterventionKind, Manner, MsgName, NodeId, Span, Time};
 use netsplit_teaching::lesson::Direction;
@@ -169,6 +170,13 @@ pub(crate) struct Reason {
     pub line: Option<u16>,
 }
 
+/// Only the run of a script has any, and the code that finds them comes with the part of scripts.
+fn conditions_of_script(session: &dyn Session, id: EventId) -> Option<(Bilingual, Option<u16>)> {
+    later!(netsplit_script, |session: &dyn Session, id: EventId| -> Option<(Bilingual, Option<u16>)> {
+        deciding_conditions(session, id)
+    })?
+}
+
 /// The reason of a recorded event. It takes a replay, so keep the result, and ask for events in order.
 pub(crate) fn reason(run: &CurrentRun, id: EventId, language: Language) -> Option<Reason> {
     let session = run.session();
@@ -179,7 +187,7 @@ pub(crate) fn reason(run: &CurrentRun, id: EventId, language: Language) -> Optio
         None => (request(run, id, language).unwrap_or_else(|| event(run, id, language)), refusal(run, id), None),
     };
     if cause.is_none()
-        && let Some((conditions, deciding)) = deciding_conditions(session, id)
+        && let Some((conditions, deciding)) = conditions_of_script(session, id)
     {
         (cause, line) = (Some(conditions), deciding.or(line));
     }
