@@ -43,7 +43,7 @@ test("a stretch can be dark and be stopped, and a wrong one is refused with its 
     await becomes(() => said(page), reason);
   }
   assert.deepEqual(await violations(page), []);
-  await type("0s", "999s");
+  await type("0", "999s");
   await page.locator("#moving-picture progress[value]").waitFor();
   await page.locator("#save-gif").click();
   await becomes(() => said(page), /Nothing is saved/);

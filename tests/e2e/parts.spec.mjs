@@ -43,6 +43,8 @@ test("the first part plays the front page's steps, and the gallery opens when th
   await page.keyboard.press("g");
   await page.locator('.search-notice [data-part="loading"]').waitFor();
   assert.deepEqual(await violations(page), []);
+  // These letters are meant for the gallery's search.
+  await page.keyboard.type("raft?");
   await release();
   await page.locator("#gallery[open]").waitFor();
   assert.equal(await page.locator(".missing-part").count(), 0);

@@ -191,6 +191,15 @@ fn a_link_with_notes_is_printed_as_text_and_stands_for_its_run() {
 }
 
 #[test]
+fn the_short_link_of_a_changed_rule_gets_its_notes_again() {
+    // The page has made it. It is never changed, since every later release must open it.
+    let link = include_str!("../../../../tests/stored/scripts/find.txt").trim();
+    let printed = out(&run(&["lesson", link]));
+    assert!(printed.starts_with("Unsafe: n2 acts as leader in term 1"), "{printed}");
+    assert!(printed.contains("has forgotten votedFor = n1"), "{printed}");
+}
+
+#[test]
 fn a_step_that_hits_nobody_is_a_mistake() {
     for (step, words) in [
         (

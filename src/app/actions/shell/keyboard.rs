@@ -70,7 +70,8 @@ fn heard(app: &App, event: &KeyboardEvent, by_pointer: bool) -> Option<Command> 
     let ctrl = event.ctrl_key() || event.meta_key();
     let spelled = if ctrl { format!("^{}", key.to_ascii_lowercase()) } else { letter(&key) };
     let command = *Command::ALL.iter().find(|command| command.keys().contains(&spelled.as_str()))?;
-    let dialog = app.state().ui.dialog.is_some();
+    // Whoever waits for a dialog to load may already type into it.
+    let dialog = app.state().ui.dialog.is_some() || app.is_waiting();
     let has_steps = matches!(app.state().guide(), Some(Guide::Notes | Guide::Lesson | Guide::Chapter));
     match command {
         // The browser closes a popover itself.

@@ -62,7 +62,7 @@ struct Choices {
 }
 
 #[derive(Clone, PartialEq)]
-enum Stage {
+enum Status {
     /// Nothing is being made, and this is said of the latest attempt.
     Idle(Bilingual),
     Loading,
@@ -76,7 +76,7 @@ fn Form() -> Html {
     let app = use_app();
     let language = app.language();
     let choices = use_state(|| offered(&app));
-    let stage = use_state(|| Stage::Idle(Bilingual::default()));
+    let status = use_state(|| Status::Idle(Bilingual::default()));
     let is_wanted = use_mut_ref(|| Rc::new(Cell::new(false)));
     {
         let is_wanted = is_wanted.clone();
@@ -85,14 +85,14 @@ fn Form() -> Html {
             move || is_wanted.borrow().set(false)
         });
     }
-    let is_busy = !matches!(*stage, Stage::Idle(_));
+    let is_busy = !matches!(*status, Status::Idle(_));
     let onsubmit = {
-        let (app, choices, stage) = (app.clone(), choices.clone(), stage.clone());
+        let (app, choices, status) = (app.clone(), choices.clone(), status.clone());
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             is_wanted.replace(Rc::new(Cell::new(!is_busy))).set(false);
             if is_busy {
-                return stage.set(Stage::Idle(STOPPED.localise()));
+                return status.set(Status::Idle(STOPPED.localise()));
             }
             let content = if choices.shows_notes {
                 Ok(Content::Notes)
@@ -101,18 +101,18 @@ fn Form() -> Html {
             };
             let content = match content {
                 Ok(content) => content,
-                Err(mistake) => return stage.set(Stage::Idle(mistake)),
+                Err(mistake) => return status.set(Status::Idle(mistake)),
             };
-            let (app, theme, stage, is_wanted) =
-                (app.clone(), choices.theme, stage.clone(), is_wanted.borrow().clone());
+            let (app, theme, status, is_wanted) =
+                (app.clone(), choices.theme, status.clone(), is_wanted.borrow().clone());
             wasm_bindgen_futures::spawn_local(async move {
                 let report = |now| {
                     if is_wanted.get() {
-                        stage.set(now);
+                        status.set(now);
                     }
                 };
                 let outcome = save(&app, content, theme, &is_wanted, report).await;
-                report(Stage::Idle(outcome.unwrap_or_else(|reason| reason.localise())));
+                report(Status::Idle(outcome.unwrap_or_else(|reason| reason.localise())));
             });
         })
     };
@@ -131,10 +131,10 @@ fn Form() -> Html {
         html! { <label>{ language.of(label) }<input class="field" {name} {value} {oninput} autocomplete="off" spellcheck="false" /></label> }
     };
     let now = || (*choices).clone();
-    let (said, percent) = match &*stage {
-        Stage::Idle(said) => (language.either(said), None),
-        Stage::Loading => (language.of(word::LOADING), None),
-        Stage::Making { percent } => (language.of(MAKING), Some(percent.to_string())),
+    let (said, percent) = match &*status {
+        Status::Idle(said) => (language.either(said), None),
+        Status::Loading => (language.of(word::LOADING), None),
+        Status::Making { percent } => (language.of(MAKING), Some(percent.to_string())),
     };
     html! {
         <form class="dialog-body" {onsubmit}>
@@ -182,7 +182,10 @@ fn offered(app: &App) -> Choices {
 
 /// The stretch that somebody has typed, as far as the run goes, or what is wrong with it.
 fn stretch(choices: &Choices, run: &CurrentRun) -> Result<Range<Time>, Bilingual> {
-    let read = |text: &str| text.trim().parse::<Span>().map(|span| Time::ZERO + span).map_err(|error| error.localise());
+    let read = |text: &str| match text.trim() {
+        "0" => Ok(Time::ZERO),
+        text => text.parse::<Span>().map(|span| Time::ZERO + span).map_err(|error| error.localise()),
+    };
     let (from, to, latest) = (read(&choices.from)?, read(&choices.to)?, latest_time(run));
     if from >= latest {
         let end = describe::moment(latest);
@@ -203,9 +206,9 @@ async fn save(
     content: Content,
     theme: Theme,
     is_wanted: &Cell<bool>,
-    report: impl Fn(Stage),
+    report: impl Fn(Status),
 ) -> Result<Bilingual, Words> {
-    report(Stage::Loading);
+    report(Status::Loading);
     if !parts::load(Download::Encoder).await {
         return Err(NOT_LOADED);
     }
@@ -215,7 +218,7 @@ async fn save(
     });
     let mut making = begun.flatten().ok_or(REFUSED)?;
     while !making.is_done() {
-        report(Stage::Making { percent: making.percent() });
+        report(Status::Making { percent: making.percent() });
         browser::pause().await;
         if !is_wanted.get() {
             return Err(STOPPED);

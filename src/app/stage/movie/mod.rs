@@ -47,6 +47,14 @@ pub(crate) fn latest_time(run: &CurrentRun) -> Time {
     if can_play_again(run) { recorded.max(run.session().scenario().until) } else { recorded }
 }
 
+/// What the page calls the run. A scenario's title tells what happens without the reader's moves, so with them it is the protocol's.
+fn title(state: &State) -> &str {
+    let (run, language, shown) = (&state.run, state.ui.language, state.guide_title());
+    let is_taken_over = !run.session().interventions().is_empty() && run.notes().is_empty();
+    let is_outdated = is_taken_over && shown == describe::title(run.session().scenario(), language);
+    if is_outdated { language.of(run.about().title) } else { shown }
+}
+
 /// A moving picture that is being made.
 pub(crate) struct Movie {
     /// A session of its own, in which a diagram cannot show the future.
@@ -90,7 +98,7 @@ impl Movie {
         let notes = Vec::from_iter(notes.iter().map(with_heading));
 
         let width = FIGURE.0 - 2.0 * PADDING;
-        let title = Font::Large.wrapped(&state.title().replace('`', ""), width - CLOCK, MOST_LINES);
+        let title = Font::Large.wrapped(&title(state).replace('`', ""), width - CLOCK, MOST_LINES);
         let edits = change_lines(run, width);
         let heading = notes.iter().map(|(_, heading)| heading.height()).fold(PADDING, f64::max);
         let height = PADDING + TITLE_LINE * title.len() as f64 + LINE * edits.len() as f64 + heading + FIGURE.1;
