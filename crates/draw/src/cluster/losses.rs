@@ -12,9 +12,9 @@ use crate::phrase::{Look, Phrase, Typesetter, name_beside};
 use netsplit_analysis::picture;
 use netsplit_protocols::picture::first_value;
 use netsplit_sim::card::{Content, Item};
+use netsplit_sim::ordered::Map;
 use netsplit_sim::trace::{Fate, MessageRow};
 use netsplit_sim::{MsgId, Time, told};
-use std::collections::BTreeMap;
 
 /// Outside lessons, a cross stays for so many seconds of watching, and then until the next event.
 const SECONDS: f64 = 2.0;
@@ -46,7 +46,7 @@ pub struct Loss {
 #[derive(Default)]
 pub struct Losses {
     pub all: Vec<Loss>,
-    contents: BTreeMap<MsgId, Content>,
+    contents: Map<MsgId, Content>,
 }
 
 impl Losses {

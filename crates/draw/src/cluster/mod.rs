@@ -58,13 +58,13 @@ use netsplit_protocols::Arrows;
 use netsplit_run::by_hand::is_by_hand;
 use netsplit_run::{Cursor, Selection};
 use netsplit_sim::card::Quorum;
+use netsplit_sim::ordered::Map;
 use netsplit_sim::{NodeId, Topology};
 use netsplit_teaching::lesson::Direction;
 use node_box::NodeBox;
 use notes_layout::NotesLayout;
 use pills::{Labelled, PillLayer};
 use sides::Sides;
-use std::collections::BTreeMap;
 use typeset::{BoxText, Fitter};
 use zoom::Zoom;
 
@@ -109,9 +109,9 @@ pub struct ClusterView {
     /// For each node of a changed network, which one it was: those who stay go gently to their new seats.
     arrived: Option<Vec<Option<NodeId>>>,
     /// Where people dragged nodes to, as shares of width and height.
-    dragged: BTreeMap<NodeId, Point>,
+    dragged: Map<NodeId, Point>,
     /// The bend of each link that goes round a card, by its lower and its higher node.
-    bends: BTreeMap<(NodeId, NodeId), f64>,
+    bends: Map<(NodeId, NodeId), f64>,
     links: Links,
     sides: Sides,
     cards: CardLayer,

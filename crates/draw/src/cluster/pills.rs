@@ -19,10 +19,10 @@ use netsplit_run::Selection;
 use netsplit_sim::MsgId;
 use netsplit_sim::card::Content;
 use netsplit_sim::card::Value;
+use netsplit_sim::ordered::Map;
 use netsplit_teaching::lesson::subject::Said;
-use netsplit_text::{CollectMap, SharedSort};
+use netsplit_text::SharedSort;
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
 
 /// The height of a pill, and the room at each of its ends, in pixels.
 const HEIGHT: f64 = 28.0;
@@ -74,7 +74,7 @@ pub struct PillLayer {
     pub pills: Vec<Pill>,
     /// The messages that another's pill stands for as well, as in a broadcast.
     pub alike: Vec<Spot>,
-    said: BTreeMap<MsgId, Said>,
+    said: Map<MsgId, Said>,
     /// The values that are dashed in those.
     pending: Vec<Value>,
 }
@@ -259,7 +259,7 @@ impl PillLayer {
             return;
         }
         let unread = |id: MsgId| spot(id).is_some() && !self.said.contains_key(&id);
-        let mut contents = picture::in_flight(glance.session, &unread).collect_map();
+        let mut contents = Map::from_iter(picture::in_flight(glance.session, &unread));
         let arrived = spots.iter().filter(|spot| spot.has_arrived && unread(spot.id));
         for row in arrived.filter_map(|spot| glance.session.trace().message(spot.id)) {
             picture::sent(glance.session, row.cause.0..row.cause.0 + 1, &mut |id, content| {

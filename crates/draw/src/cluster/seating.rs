@@ -8,7 +8,6 @@ use netsplit_analysis::picture::{server_count, symbols};
 use netsplit_run::Session;
 use netsplit_sim::card::Item;
 use netsplit_sim::{Face, NodeId, Prominence, Time, Topology};
-use netsplit_text::CollectMap;
 
 /// Among so many lines at most, links go round those in their way.
 const MOST_BENT: usize = 24;
@@ -164,7 +163,7 @@ impl ClusterView {
         let was = |id: &Option<NodeId>| Some(NodeBox { at: self.rect((*id)?)?.middle, ..self.nodes[(*id)?.index()] });
         let nodes = before.iter().map(|id| was(id).unwrap_or_default()).collect();
         let place = |(now, was): (usize, &Option<NodeId>)| Some((NodeId(now as u16), *self.dragged.get(&(*was)?)?));
-        let dragged = before.iter().enumerate().filter_map(place).collect_map();
+        let dragged = before.iter().enumerate().filter_map(place).collect();
         self.forget();
         (self.nodes, self.dragged, self.arrived) = (nodes, dragged, Some(before.to_vec()));
     }
@@ -172,7 +171,7 @@ impl ClusterView {
     pub fn pin(&mut self) {
         let share = |at: Point| point(at.x / self.size.x.max(1.0), at.y / self.size.y.max(1.0));
         let seats = self.ids().zip(&self.nodes).map(|(id, node)| (id, share(self.box_at(id, node.to).middle)));
-        self.dragged = seats.collect_map();
+        self.dragged = seats.collect();
         self.seat(None);
     }
     /// Shows those to their seats who are there; who is new is there at once.
@@ -231,7 +230,7 @@ impl ClusterView {
     /// Puts nodes where people dragged them to. Those that are not named go back to their seats.
     pub fn set_places(&mut self, places: &[(NodeId, u16, u16)]) {
         let share = |thousandths: u16| f64::from(thousandths.min(1000)) / 1000.0;
-        self.dragged = places.iter().map(|(node, x, y)| (*node, point(share(*x), share(*y)))).collect_map();
+        self.dragged = places.iter().map(|(node, x, y)| (*node, point(share(*x), share(*y)))).collect();
         self.seat(None);
         self.read = None;
     }

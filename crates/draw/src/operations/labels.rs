@@ -6,7 +6,7 @@ use crate::phrase::{Look, Phrase, Typesetter};
 use netsplit_analysis::picture;
 use netsplit_run::OpNow;
 use netsplit_sim::card::Item;
-use std::collections::BTreeMap;
+use netsplit_sim::ordered::Map;
 
 /// With more bars than this in view, none has a label.
 const MOST: usize = 200;
@@ -25,7 +25,7 @@ impl OperationsView {
             (self.phrases, self.lang) = (Default::default(), glance.lang);
         }
         // Where the previous bar of the lane ends, with its label.
-        let mut taken: BTreeMap<u64, f64> = BTreeMap::new();
+        let mut taken: Map<u64, f64> = Map::new();
         for at in 0..self.bars.len() {
             let bar = &self.bars[at];
             let next = self.bars[at + 1..].iter().find(|next| next.y == bar.y).map_or(self.size.x, |next| next.left);

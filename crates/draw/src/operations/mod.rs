@@ -14,8 +14,8 @@ pub(super) use labels::phrases;
 use netsplit_protocols::About;
 use netsplit_run::clients::{Client, Clients};
 use netsplit_run::{OpNow, Session, form};
+use netsplit_sim::ordered::Map;
 use netsplit_sim::{EventId, Time};
-use std::collections::BTreeMap;
 
 /// The operations up to the cursor, and what is to be shown of them.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -59,7 +59,7 @@ pub struct OperationsView {
     /// The order's places in the picture, by operation in it.
     path: Vec<(usize, Point)>,
     /// The labels of bars by their texts, the longest first, in the language `lang`.
-    phrases: BTreeMap<String, Vec<Phrase>>,
+    phrases: Map<String, Vec<Phrase>>,
     lang: Language,
     opened: bool,
     /// Whether somebody has chosen the range of time.

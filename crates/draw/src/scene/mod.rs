@@ -34,8 +34,8 @@ use super::phrase::{HEIGHT, Phrase};
 use super::surface::Align;
 use netsplit_protocols::picture::{Body, Picture};
 use netsplit_sim::card::Value;
+use netsplit_sim::ordered::Map;
 use netsplit_sim::{EventId, MsgId, MsgName, NodeId};
-use std::collections::BTreeMap;
 
 /// The room round everything, in pixels.
 const MARGIN: f64 = 12.0;
@@ -66,7 +66,7 @@ pub(crate) struct Scene {
     /// The values that it draws dashed. They are dashed in messages, too.
     pub pending: Vec<Value>,
     /// The bends of the links that follow a drawn curve, by sender and receiver.
-    pub bends: BTreeMap<(NodeId, NodeId), f64>,
+    pub bends: Map<(NodeId, NodeId), f64>,
     /// The links along which it draws an arrow.
     pub links: Vec<(NodeId, NodeId)>,
     /// Where the messages of a node arrive and leave, if not at its seat: at the end of its queue.

@@ -1,6 +1,7 @@
 //! Edges that stand for causal paths through hidden nodes, from the last visible event before to the first one after.
 
 use super::showing::Tracks;
+use netsplit_sim::ordered::Map;
 use netsplit_sim::trace::EventRow;
 use netsplit_sim::{EventId, NodeId, Trace};
 use std::collections::BTreeMap;
@@ -14,7 +15,7 @@ pub struct Bridges {
     /// The edges, by where they end.
     pub edges: Vec<(EventId, EventId)>,
     /// By hidden event: the latest event of each node in view that it has heard of through hidden ones.
-    heard: BTreeMap<EventId, Heard>,
+    heard: Map<EventId, Heard>,
     /// For two nodes, from and to: the latest event of the one that the other has heard of.
     told: BTreeMap<(NodeId, NodeId), EventId>,
 }

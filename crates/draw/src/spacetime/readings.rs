@@ -11,9 +11,9 @@ use netsplit_analysis::picture::diagram::{ChosenRows, ROWS, changes, is_client};
 use netsplit_protocols::picture::first_value;
 use netsplit_sim::card::{Content, Item, Row, RowKind, Value};
 use netsplit_sim::causality::vector;
+use netsplit_sim::ordered::Map;
 use netsplit_sim::trace::EventRow;
 use netsplit_sim::{EventId, MsgId};
-use std::collections::BTreeMap;
 use std::ops::Range;
 
 /// More events than this are not read for one frame, and twice as many are not kept.
@@ -73,10 +73,10 @@ pub struct Readings {
     basis: (Language, usize, Option<EventRow>),
     /// The browser's time before which a playing run is not replayed again.
     rests_until: f64,
-    stamps: BTreeMap<EventId, Stamp>,
-    contents: BTreeMap<MsgId, Carried>,
+    stamps: Map<EventId, Stamp>,
+    contents: Map<MsgId, Carried>,
     /// Vector times from the trace, for events at which the protocol keeps no clock.
-    vectors: BTreeMap<EventId, Stamp>,
+    vectors: Map<EventId, Stamp>,
 }
 
 impl Readings {
@@ -119,7 +119,7 @@ impl Readings {
         }
         self.rests_until = glance.wall_ms + cost as f64 / REPLAYED_PER_MS;
         if !goes_on {
-            (self.stamps, self.contents, self.events) = (BTreeMap::new(), BTreeMap::new(), start..start);
+            (self.stamps, self.contents, self.events) = (Map::new(), Map::new(), start..start);
         }
         self.replay(glance, start..end);
         self.events.end = end;

@@ -7,7 +7,7 @@ use crate::operations::phrases;
 use crate::phrase::{Look, Phrase};
 use crate::wording::Language;
 use netsplit_sim::EventId;
-use std::collections::BTreeMap;
+use netsplit_sim::ordered::Map;
 
 /// Only so many requests before the right edge are looked at.
 const MOST: usize = 200;
@@ -42,7 +42,7 @@ impl Bar {
 pub struct Requests {
     pub bars: Vec<Bar>,
     /// The labels, by the events of the request and of its answer.
-    phrases: BTreeMap<(EventId, Option<EventId>), Vec<Phrase>>,
+    phrases: Map<(EventId, Option<EventId>), Vec<Phrase>>,
     /// What the labels depend on: the language and the number of interventions.
     basis: (Language, usize),
 }

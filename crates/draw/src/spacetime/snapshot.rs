@@ -4,9 +4,9 @@ use crate::Glance;
 use netsplit_analysis::picture::diagram::{recordings, snapshots};
 use netsplit_protocols::picture::Snapshot;
 use netsplit_sim::card::{Item, Value};
+use netsplit_sim::ordered::Map;
 use netsplit_sim::trace::{Fate, MessageRow};
 use netsplit_sim::{EventId, NodeId};
-use std::collections::BTreeMap;
 
 /// A node that recorded its state more than so many events before the cursor may be left out of the cut.
 const LONGEST_REPLAY: u32 = 2_000;
@@ -17,7 +17,7 @@ pub struct Snapshots {
     /// How many events and interventions there were at the last look.
     seen: (u32, usize),
     /// The event at which a node recorded its state, by the snapshot's id and the node. `NONE` if it is too long ago.
-    events: BTreeMap<(u64, NodeId), EventId>,
+    events: Map<(u64, NodeId), EventId>,
     /// The one that was begun last, as it is at the cursor.
     pub latest: Option<Snapshot>,
     /// Whether the run has violated an invariant.

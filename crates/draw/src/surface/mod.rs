@@ -15,9 +15,9 @@ pub use recording::Recording;
 use super::geometry::{Point, Rect, point};
 use super::metrics::Font;
 use super::palette::Ink;
+use netsplit_sim::ordered::Map;
 use recording::{Recorder, Transform};
 use std::cell::{Cell, RefCell};
-use std::collections::BTreeMap;
 use std::f64::consts::TAU;
 
 /// A canvas or a recorder, with its size and transform.
@@ -36,7 +36,7 @@ pub struct Surface {
     /// How many times as large as usual the picture is, and where its corner then is.
     closer: Cell<(f64, Point)>,
     /// The widths of texts by font: measuring is slow.
-    widths: RefCell<BTreeMap<String, BTreeMap<String, f64>>>,
+    widths: RefCell<Map<String, Map<String, f64>>>,
 }
 
 enum Target {
@@ -361,7 +361,7 @@ impl Surface {
         let width = canvas.width_of(text, font);
         let mut widths = self.widths.borrow_mut();
         if !widths.contains_key(font) {
-            widths.insert(font.to_owned(), BTreeMap::new());
+            widths.insert(font.to_owned(), Map::new());
         }
         if let Some(texts) = widths.get_mut(font) {
             if texts.len() >= REMEMBERED_WIDTHS {

@@ -2,8 +2,8 @@
 
 use super::{CAPTION, Detail, Layout, Plan, shapes};
 use crate::geometry::{Point, Rect, point};
+use netsplit_sim::ordered::Map;
 use netsplit_text::SharedSort;
-use std::collections::BTreeMap;
 
 /// The largest radius, in pixels.
 const LARGEST: f64 = 18.0;
@@ -33,7 +33,7 @@ pub fn layout(plan: &Plan) -> Layout {
 
 /// The same with a ground for each site.
 pub fn by_site(plan: &Plan) -> Layout {
-    let mut sites: BTreeMap<u16, Vec<usize>> = BTreeMap::new();
+    let mut sites: Map<u16, Vec<usize>> = Map::new();
     (0..plan.outside.len()).for_each(|node| sites.entry(plan.site(node)).or_default().push(node));
     let sites: Vec<_> = sites.into_iter().collect();
     let grounds = plan.cells(&sites, (sites.len() as f64).sqrt().ceil() as usize);

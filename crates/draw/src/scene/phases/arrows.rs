@@ -15,8 +15,8 @@ use crate::surface::Align;
 use netsplit_analysis::picture::tone;
 use netsplit_protocols::picture::{Column, PhaseArrow, Progress, first_value};
 use netsplit_sim::card::words;
+use netsplit_sim::ordered::Map;
 use netsplit_sim::{NodeId, told};
-use std::collections::BTreeMap;
 
 /// More arrows in a column cannot be told apart, so an even share of them is drawn.
 const MOST: usize = 400;
@@ -46,7 +46,7 @@ pub(super) fn one_for_each_link(column: &mut Column, setting: &Setting) {
     let rank = |it: &PhaseArrow| {
         (setting.told(it.id).is_some(), it.progress == Progress::Arrived, it.progress != Progress::Lost)
     };
-    let mut best = BTreeMap::new();
+    let mut best = Map::new();
     for arrow in &column.arrows {
         let so_far = best.entry(link(arrow)).or_insert(rank(arrow));
         *so_far = rank(arrow).max(*so_far);

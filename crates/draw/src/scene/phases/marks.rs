@@ -13,9 +13,9 @@ use crate::surface::Align;
 use netsplit_analysis::picture::tone;
 use netsplit_protocols::picture::{Mark, Progress, first_value};
 use netsplit_sim::card::{Item, words};
+use netsplit_sim::ordered::Map;
 use netsplit_sim::{NodeId, told};
-use netsplit_text::{CollectMap, SharedSort};
-use std::collections::BTreeMap;
+use netsplit_text::SharedSort;
 
 /// The room round the content of a mark. All lengths are in pixels.
 const PADDING: Point = point(5.0, 3.0);
@@ -29,7 +29,7 @@ const MOST_NAMES: usize = 3;
 const COIN: f64 = 52.0;
 
 /// Where arrows begin and end, by node and by the number of columns to the left.
-pub(super) type Boxes = BTreeMap<(NodeId, usize), Rect>;
+pub(super) type Boxes = Map<(NodeId, usize), Rect>;
 
 /// Items, with words in the font of headings.
 pub(super) fn phrase(items: &[Item], setting: &Setting) -> Phrase {
@@ -133,7 +133,7 @@ pub(super) fn lay_out(panel: &Panel, lanes: &Lanes, setting: &Setting, scene: &m
 
 /// For each edge of a column, whether an arrow must get past one of its marks to reach another lane.
 fn passed_edges(panel: &Panel, lanes: &Lanes) -> Vec<bool> {
-    let rows = lanes.rows.iter().enumerate().map(|(row, (node, _))| (*node, row)).collect_map();
+    let rows: Map<_, _> = lanes.rows.iter().enumerate().map(|(row, (node, _))| (*node, row)).collect();
     let columns = &panel.round.columns;
     let mut edges = vec![false];
     for (nth, column) in columns.iter().enumerate() {

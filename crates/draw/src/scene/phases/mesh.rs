@@ -3,9 +3,8 @@
 use super::subject;
 use crate::scene::setting::Setting;
 use netsplit_protocols::picture::{Column, PhaseArrow};
+use netsplit_sim::ordered::Set;
 use netsplit_sim::{Manner, NodeId};
-use netsplit_text::CollectSet;
-use std::collections::BTreeSet;
 
 /// So many thin arrows can still be told apart.
 const FEW_LINKS: usize = 4;
@@ -15,8 +14,8 @@ pub(super) fn is_thinned(column: &Column, setting: &Setting) -> bool {
     if !subject::is_exclusive(setting) {
         return is_mesh(column);
     }
-    let links: BTreeSet<_> = column.arrows.iter().map(|it| (it.name.from, it.name.to)).collect_set();
-    let senders: BTreeSet<_> = links.iter().map(|(from, _)| *from).collect_set();
+    let links: Set<_> = column.arrows.iter().map(|it| (it.name.from, it.name.to)).collect();
+    let senders: Set<_> = links.iter().map(|(from, _)| *from).collect();
     let broadcasts = senders.iter().filter(|sender| links.iter().filter(|(from, _)| from == *sender).count() > 1);
     broadcasts.count() > 1 && (links.len() > FEW_LINKS || subject::is_told(column, setting))
 }
@@ -29,8 +28,8 @@ pub(super) fn is_drawn(arrow: &PhaseArrow, column: &Column, followed: Option<Nod
 
 /// Whether several nodes each tell several others, so that their arrows could not be told apart.
 fn is_mesh(column: &Column) -> bool {
-    let links: BTreeSet<_> = column.arrows.iter().map(|it| (it.name.from, it.name.to)).collect_set();
-    let (senders, receivers): (BTreeSet<_>, BTreeSet<_>) = links.iter().copied().unzip();
+    let links: Set<_> = column.arrows.iter().map(|it| (it.name.from, it.name.to)).collect();
+    let (senders, receivers): (Set<_>, Set<_>) = links.iter().copied().unzip();
     links.len() > senders.len() + receivers.len()
 }
 

@@ -7,7 +7,7 @@ use crate::spacetime::flight::{End, Flight};
 use crate::spacetime::lit::Lit;
 use crate::spacetime::rows::Sort;
 use netsplit_sim::NodeId;
-use std::collections::BTreeMap;
+use netsplit_sim::ordered::Map;
 
 /// How strongly the rest is veiled.
 const UNLIT: f64 = 0.7;
@@ -31,7 +31,7 @@ impl Painter<'_> {
         self.flight_lines(flights(), &self.palette.accent, 2.0);
         self.heads(flights().filter(|flight| flight.end != End::Cross), &self.palette.accent);
         marks::lost(self.surface, self.palette, flights().filter(|it| it.end == End::Cross).map(|it| it.to), 4.0);
-        let mut lanes: BTreeMap<NodeId, Vec<Point>> = BTreeMap::new();
+        let mut lanes: Map<NodeId, Vec<Point>> = Map::new();
         for event in lit.events() {
             let node = trace.event(*event).and_then(|row| row.somewhere());
             if let (Some(node), Some(at)) = (node, self.field.place(*event)) {
