@@ -13,7 +13,7 @@ use crate::setup::{self, Need};
 use crate::{Failure, compress, folders, parts, plain_pages, process, report};
 
 /// Bytes as gzip of all that a first visit waits for. One call from the first part into the tools can exceed it.
-const BUDGET: usize = 2_400_000;
+const BUDGET: usize = 2_150_000;
 
 /// What building the page takes.
 pub const NEEDS: &[Need] = &[Need::WasmTarget, Need::WasiTarget, Need::WasmBindgen, Need::Trunk, Need::NpmPackages];
