@@ -36,7 +36,7 @@ fn in_every_lesson_a_node_has_one_form_and_one_seat_and_pills_are_in_order() {
     let mut found = Vec::new();
     for (name, size) in lesson::NAMES.iter().flat_map(|name| CANVASES.map(|size| (name, size))) {
         let steps = lesson::read(lesson::text(name).unwrap()).unwrap().steps;
-        let mut known = BTreeMap::new();
+        let mut known = Map::new();
         take(lesson::text(name).unwrap(), size, |step, view| {
             // On a ring, a node's place is its hash, which a rerun may choose in another way.
             let reruns = steps[..step - 1].iter().filter(|it| it.rerun.is_some()).count();
