@@ -111,8 +111,8 @@ struct Runner<'a> {
 }
 
 impl Runner<'_> {
-    /// Cargo builds one thing at a time in a folder, and many steps leave a core idle. So two lists run side by side, twice,
-    /// and each pair takes about equally long.
+    /// Cargo builds one thing at a time in a folder, and many steps leave a core idle. So two threads share the steps: one has
+    /// the native ones and then those with the command, the other has the browser's and then the lints.
     fn run_all(&self, due: &[Due]) -> Vec<Row> {
         let (mut native, mut browser, mut lints, mut with_command) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
         for due @ (step, _) in due {
@@ -123,25 +123,26 @@ impl Runner<'_> {
             } else if step.builds.contains(&Build::Command) {
                 with_command.push(due);
             } else {
-                // What is built for the browser has folders of its own.
+                // What is built for the browser has folders of its own, as the lints have.
                 browser.push(due);
             }
         }
-        let mut rows = self.side_by_side((&native, &browser));
-        // Only now, because the first native steps put a command without wasmtime in the place of the one that these use.
-        rows.extend(self.side_by_side((&lints, &with_command)));
-        rows
-    }
-
-    /// Runs two lists of steps at the same time, each in its order.
-    fn side_by_side(&self, (first, second): (&[&Due], &[&Due])) -> Vec<Row> {
         let in_turn = |steps: &[&Due]| Vec::from_iter(steps.iter().map(|(step, inputs)| self.timed(step, *inputs)));
-        thread::scope(|scope| {
-            let beside = scope.spawn(|| in_turn(second));
-            let mut rows = in_turn(first);
+        // Both threads wait for these, so that only one step at a time drives the page.
+        let of_browser = OnceLock::new();
+        let after_browser = |steps: &[&Due]| {
+            of_browser.get_or_init(|| in_turn(&browser));
+            in_turn(steps)
+        };
+        let rows = thread::scope(|scope| {
+            let beside = scope.spawn(|| after_browser(&lints));
+            let mut rows = in_turn(&native);
+            // Only now, because the first native steps put a command without wasmtime in the place of the one that these use.
+            rows.extend(after_browser(&with_command));
             rows.extend(beside.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)));
             rows
-        })
+        });
+        rows.into_iter().chain(of_browser.into_inner().into_iter().flatten()).collect()
     }
 
     /// Runs a step, and keeps that it has passed on these `inputs`. Its time is without its builds.

@@ -8,6 +8,8 @@ use crate::project::Project;
 use crate::setup::{Need, WASM_TARGET};
 use crate::{lock_files, programs, workflows};
 
+const PROFILE: &str = "--profile=lint";
+
 /// In the order in which they run: the quick ones first.
 pub const LINTS: &[Step] = &[
     Step::new(
@@ -35,7 +37,7 @@ pub const LINTS: &[Step] = &[
         "clippy",
         "no warnings natively, also in the example of somebody else's protocol",
         COMPILED,
-        Action::Lint(|project| clippy(project, &["--workspace", "--all-targets"])),
+        Action::Lint(|project| clippy(project, &[PROFILE, "--workspace", "--all-targets"])),
     ),
     Step::new(
         "rust-node",
@@ -58,9 +60,10 @@ pub const LINTS: &[Step] = &[
         "no warnings in what the browser runs",
         COMPILED,
         Action::Lint(|project| {
-            // The page's unit tests are native, so `clippy` has checked them.
+            // `clippy` has checked the page's unit tests, and the crates below it, whose code is the same natively.
+            let packages = ["-pnetsplit", "-pnetsplit-page", "--no-deps"];
             let targets = ["--lib", "--bins", "--test=*"];
-            clippy(project, &[&["-pnetsplit", "-pnetsplit-page", "--target", WASM_TARGET], &targets[..]].concat())
+            clippy(project, &[[PROFILE, "--target", WASM_TARGET], packages, targets].concat())
         }),
     )
     .needing(&[Need::WasmTarget]),

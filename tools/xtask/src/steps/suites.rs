@@ -112,7 +112,6 @@ pub const SUITES: &[Step] = &[
     .needing(&[Need::Browser])
     .after(PAGE_AND_COMMAND)
     .in_tier(Tier::All),
-    // It needs Cargo, and may have to wait for the lints beside it. So it comes last.
     Step::new(
         "page-engines",
         "the page's two engines run programs as the command's do",
