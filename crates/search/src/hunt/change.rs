@@ -14,8 +14,10 @@ use serde::{Deserialize, Serialize};
 const SIZES: [(u16, u64); 2] = [(3, 45), (5, 55)];
 /// The [work](netsplit_analysis::replay::work) of a round: about five seconds.
 const ROUND: u64 = 4_000_000;
-/// Somebody is waiting, so shrinking ends after this much work.
+/// Somebody is waiting, so shrinking ends after this much work...
 const MOST_SHRINKING: u64 = 2_500_000;
+/// ...unless the timeline still has more entries than this. Nobody could follow such a run, and its link would fit no chat.
+const MOST_ENTRIES: u64 = 50;
 /// A run that has missed a deadline stalls only if it does not recover in so many times as long.
 const PATIENCE: u64 = 10;
 
@@ -123,7 +125,7 @@ impl ChangeSearch {
         self.hunts.iter().position(|hunt| hunt.hunter.work() < (self.rounds + 1) * hunt.share)
     }
 
-    /// Plays one run. A finding is shrunk first, which can take a second or two.
+    /// Plays one run. A finding is shrunk first, which takes a second or two as a rule.
     ///
     /// # Errors
     /// The changed scenario cannot be played.
@@ -151,7 +153,7 @@ impl ChangeSearch {
     }
 
     fn shrink(&self, place: usize, catch: &Catch) -> Result<Small, Unplayable> {
-        let goes_on = &mut |shrinking: Shrinking| shrinking.spent < MOST_SHRINKING;
+        let goes_on = &mut |shrinking: Shrinking| shrinking.spent < MOST_SHRINKING || shrinking.entries > MOST_ENTRIES;
         let small = self.hunts[place].hunter.shrink(catch, goes_on)?;
         // Shrinking can arrive at a run that fails for another reason.
         if self.is_of_change(catch, &small.scenario) { Ok(small) } else { catch.shrink(&mut |_| false) }
