@@ -41,7 +41,8 @@ function readable(id) {
 /** Opens a dialog by its keys, waits until it can be read, and closes it. */
 async function read(id, keys) {
   const look = async () => {
-    const open = await browser.evaluate((id) => document.getElementById(id).open, id);
+    // The released page has no dialogs until its tools have arrived.
+    const open = await browser.evaluate((id) => document.getElementById(id)?.open, id);
     if (!open && keys) await browser.press(...keys); // Again if it was not heard: a busy WebKitGTK loses a key at times.
     return browser.evaluate(readable, id);
   };
