@@ -61,9 +61,8 @@ pub const LINTS: &[Step] = &[
         COMPILED,
         Action::Lint(|project| {
             // `clippy` has checked the page's unit tests, and the crates below it, whose code is the same natively.
-            let packages = ["-pnetsplit", "-pnetsplit-page", "--no-deps"];
-            let targets = ["--lib", "--bins", "--test=*"];
-            clippy(project, &[[PROFILE, "--target", WASM_TARGET], packages, targets].concat())
+            let choice = ["-pnetsplit", "-pnetsplit-page", "--no-deps", "--lib", "--bins", "--test=*"];
+            clippy(project, &[&[PROFILE, "--target", WASM_TARGET], &choice[..]].concat())
         }),
     )
     .needing(&[Need::WasmTarget]),
