@@ -7,7 +7,7 @@ use std::process::{Command, Stdio};
 use std::{env, fs};
 
 /// Another version of Netsplit plays other runs, so everybody uses this one.
-const VERSION: &str = "0.2.0";
+const VERSION: &str = "0.2.1";
 /// On one thread, every machine plays the same runs of a program.
 const RUNS: &str = "200";
 
