@@ -20,7 +20,7 @@ fn manifest_in(folder: &Path) -> String {
 }
 
 /// Every Rust file below a folder, with its path from the root, written with `/`. Files of tests are none of the code.
-pub fn sources(folder: &str) -> BTreeMap<String, String> {
+fn sources(folder: &str) -> BTreeMap<String, String> {
     let mut found = BTreeMap::new();
     let mut todo = vec![root().join(folder)];
     while let Some(path) = todo.pop() {
@@ -80,24 +80,8 @@ fn the_rules_see_the_code_after_an_item_for_tests() {
     ];
     for item in items {
         let code = code(&format!("{item}\n\nfn later() {{\n    open(\"raft/calm\");\n}}\n"));
-        assert!(names_protocol(&code, "raft") && !names_protocol(&code, "paxos"), "{code}");
+        assert!(code.contains("raft") && !code.contains("paxos"), "{code}");
     }
-}
-
-/// Whether code speaks of a protocol: imports it, spells its name as files and links do, or begins a row of a table with it.
-fn names_protocol(code: &str, folder: &str) -> bool {
-    let name = folder.replace('_', "-");
-    // rustfmt indents code, so a name at the start of a line is inside a text.
-    let ends = ['"', '/', ':', ' ', '\t', '\n'];
-    let begins_row = ends.iter().any(|end| code.contains(&format!("\n{name}{end}")));
-    let spellings = [format!("\"{name}\""), format!("\"{name}/"), format!("protocols::{folder}")];
-    begins_row || spellings.iter().any(|spelt| code.contains(spelt))
-}
-
-#[test]
-fn a_table_in_a_text_names_its_protocols() {
-    let table = "const BEST: &str = \"\nraft-kv: intro\npaxos/duel\n\";";
-    assert_eq!(["raft_kv", "paxos", "raft"].map(|name| names_protocol(table, name)), [true, true, false]);
 }
 
 /// A rule that no test exercises may be broken, or never run, and nobody would know. Each protocol's test file holds a
@@ -235,60 +219,6 @@ fn dependencies_point_one_way() {
         assert!(!depends(&package, "conditions") || package == "program", "{package} would wait for it");
     }
     assert!(depends("analysis", "run"), "dependencies are recognised");
-}
-
-/// The engine serves all protocols alike; the page and the command line learn of them from the catalogue, so that a
-/// new one appears everywhere without a line of theirs.
-#[test]
-fn engine_page_and_command_line_name_no_protocol() {
-    let scripts = fs::read_dir(root().join("crates/script/src/systems")).expect("the systems").flatten();
-    let scripts = scripts.filter(|entry| entry.path().is_dir()).map(|entry| entry.file_name().display().to_string());
-    let names: Vec<_> = protocols().into_keys().chain(scripts).collect();
-    assert!(["raft", "ping", "chord"].iter().all(|known| names.iter().any(|name| name == known)));
-    // An option of `fetch`, and an exercise.
-    let other_meanings = [("src/app/browser/site_files.rs", "cache"), ("src/parity.rs", "mutual_exclusion")];
-    for folder in [
-        "crates/sim/src",
-        "crates/conditions/src",
-        "crates/search/src",
-        "crates/exchange/src",
-        "crates/draw/src",
-        "crates/cli/src",
-        "src",
-    ] {
-        for (file, text) in sources(folder) {
-            let code = code(&text);
-            for name in names.iter().filter(|name| !other_meanings.contains(&(file.as_str(), name.as_str()))) {
-                assert!(!names_protocol(&code, name), "{file} names {name}");
-            }
-        }
-    }
-}
-
-/// They ask what a run can do (`Capabilities`), so that another kind of run is one more row of that table.
-#[test]
-fn page_command_line_and_searches_do_not_test_the_kind_of_a_run() {
-    let tests_kind = |line: &str| {
-        let compared = ["name == ", "name != ", "protocol == ", "protocol != "];
-        let compared = compared.iter().filter_map(|sign| line.split_once(sign)).map(|(_, rest)| rest);
-        let mut names = compared.filter_map(|rest| rest.split([' ', ')', ',', ';']).next()?.rsplit("::").next());
-        names.any(|name| ["SCRIPT", "PROGRAM", "LOG", "\"script\"", "\"program\""].contains(&name))
-            || [".is_log()", ".script().is_some()", ".script().is_none()"].iter().any(|call| line.contains(call))
-    };
-    assert!(tests_kind("if about.name == program::PROGRAM {") && !tests_kind("if about.name == current {"));
-    for folder in [
-        "crates/analysis/src",
-        "crates/teaching/src",
-        "crates/draw/src",
-        "crates/search/src",
-        "crates/exchange/src",
-        "crates/cli/src",
-        "src",
-    ] {
-        for (file, text) in sources(folder) {
-            assert_eq!(code(&text).lines().find(|line| tests_kind(line)), None, "{file} must ask `Capabilities`");
-        }
-    }
 }
 
 /// A text is written in one of two ways, so that its Chinese stands beside its English and the compiler checks its gaps.

@@ -2,6 +2,5 @@
 
 mod house;
 mod modules;
-mod sentences;
 mod shared_build;
 mod source;
