@@ -24,8 +24,12 @@ async function imported(name) {
 let host;
 /** That of www/interpreter, once it is needed. @type {Promise<any> | undefined} */
 let interpreter;
+/** Resolves when the site has the interpreter's files. @type {() => Promise<void>} */
+let interpreterBuilt;
 
-export default async function initialise() {
+/** @param {() => Promise<void>} built */
+export default async function initialise(built) {
+  interpreterBuilt = built;
   host = await imported("netsplit-host.js");
 }
 
@@ -208,9 +212,8 @@ class Program {
         process.free(); // If the module is to blame, the interpreter will say why.
       }
     }
-    const started = (interpreter ??= imported("netsplit-interpreter.js")).then((loaded) =>
-      (this.#interpreted ??= loaded.load(this.#wasm)).start(boot),
-    );
+    interpreter ??= interpreterBuilt().then(() => imported("netsplit-interpreter.js"));
+    const started = interpreter.then((loaded) => (this.#interpreted ??= loaded.load(this.#wasm)).start(boot));
     /** @type {any} */
     let running;
     return {

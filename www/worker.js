@@ -38,10 +38,27 @@ const pause = () =>
 /** Whether somebody's program has come. Only then does anything need to be suspended. */
 let hasEngine = false;
 
+/** The build of the interpreter has failed. */
+class NotBuilt extends Error {}
+
+/** Sends news of the message that is being served. @type {(part: unknown) => void} */
+let say;
+
+/** `trunk serve` builds the interpreter after the page. This waits for it, and tells the page so (src/worker/news.rs). */
+async function interpreterBuilt() {
+  if (!address.searchParams.has("background")) return;
+  /** @type {typeof import("./background.js")} */
+  const { built } = await import(new URL("background.js", address).href).catch(missing);
+  /** @param {boolean} isWaiting */
+  const tell = (isWaiting) => say(JSON.stringify({ "awaits-interpreter": isWaiting }));
+  if (!(await built("interpreter", () => tell(true)))) throw new NotBuilt();
+  tell(false);
+}
+
 /** Downloads what runs people's own programs: an adapter to the browser's engine, or else an interpreter. */
 async function engine() {
   const loaded = await import(new URL(canSuspend ? "programs/engine.js" : "programs/netsplit-interpreter.js", address).href);
-  await loaded.default();
+  await (canSuspend ? loaded.default(interpreterBuilt) : loaded.default());
   hasEngine = true;
   return loaded;
 }
@@ -74,10 +91,10 @@ let latest = Promise.resolve();
  * @param {{ number: number, task?: string, order?: string, wasm?: Uint8Array, needs?: string }} message
  */
 async function serve({ number, task, order, wasm, needs }) {
-  /** @param {unknown} part */
-  const say = (part) => self.postMessage({ number, part });
+  say = (part) => self.postMessage({ number, part });
   try {
     const { loaded, exports } = await program;
+    if (wasm && !canSuspend && !hasEngine) await interpreterBuilt();
     const parts = wasm && (await Promise.all([engine(), needs ? runtime(needs) : undefined]).catch(missing));
     const refused = parts && loaded.receive_program(...parts, wasm);
     if (refused) {
@@ -91,6 +108,7 @@ async function serve({ number, task, order, wasm, needs }) {
     }
   } catch (error) {
     if (error instanceof DOMException && error.name === "NetworkError") self.postMessage({ number, missing: true });
+    else if (error instanceof NotBuilt) self.postMessage({ number, refused: JSON.stringify("InterpreterNotBuilt") });
     else self.postMessage({ number, failed: error instanceof Error ? error.message : String(error) });
     throw error;
   } finally {

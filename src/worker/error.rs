@@ -16,6 +16,8 @@ pub(crate) enum WorkerError {
     NotLoaded,
     /// The site lacks the runtime of nodes in JavaScript, or sends something else in its place.
     NoRuntime,
+    /// `trunk serve` has failed to build the interpreter.
+    InterpreterNotBuilt,
     /// The file is no program that can run.
     Refused(Refusal),
     /// An exception, in English.
@@ -35,6 +37,11 @@ impl Localise for WorkerError {
                 "This site cannot run JavaScript: its file {RUNTIME} is missing or damaged. If you built the site, install \
                  Node.js 20 or newer from nodejs.org, and build it again.",
                 "本站无法运行 JavaScript：文件 {RUNTIME} 缺失或已损坏。如果本站是你构建的，请从 nodejs.org 安装 Node.js 20 或更新的版本，然后重新构建。"
+            ),
+            WorkerError::InterpreterNotBuilt => told!(
+                "The interpreter that runs programs in this browser could not be built. The terminal that runs the server \
+                 says why.",
+                "在此浏览器中运行程序所需的解释器未能构建。原因请看运行服务器的终端。"
             ),
             WorkerError::Refused(refusal) => program::refused(refusal),
             WorkerError::Exception(reason) => {

@@ -32,6 +32,8 @@ pub(crate) enum News {
     Retest(RetestNews),
     /// What a program has done for an [`Order`](super::Order).
     Execution(ExecutionNews),
+    /// Whether the worker waits for `trunk serve` to build the interpreter. `www/worker.js` says this, in any task.
+    AwaitsInterpreter(bool),
 }
 
 /// Sends news to the page, as JSON.

@@ -2,14 +2,14 @@
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
 import { netsplit } from "./command.mjs";
 import { GALLERY_FILE, setCode } from "./editor.mjs";
-import { RELEASE, ROOT, WITHOUT_JSPI, becomes, changed, lab, run, sample, stands, started } from "./lab.mjs";
+import { DIST, RELEASE, ROOT, WITHOUT_JSPI, becomes, changed, lab, run, sample, stands, started } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -199,6 +199,45 @@ test("the example runs with one click, and trying to break it finds its bug", as
   await stands(page, { verdict: "violated", standing: "verified" });
   await page.locator('[data-program-verdict="bad"]').waitFor();
   await page.locator('[data-why="violation"]').waitFor();
+  assert.deepEqual(errors, []);
+});
+
+test("a part that `trunk serve` is still building says so, and then comes by itself or says that it has failed", async (t) => {
+  const site = mkdtempSync(join(tmpdir(), "netsplit-served-"));
+  t.after(() => rmSync(site, { recursive: true }));
+  cpSync(join(DIST, "index.html"), join(site, "index.html"));
+  cpSync(RELEASE, join(site, basename(RELEASE)), { recursive: true, filter: (path) => !path.endsWith(".wasm") });
+  execFileSync(process.execPath, [join(ROOT, "tools/xtask/site/placeholders.mjs"), site]);
+  const marks = { example: "failed", interpreter: "building", manual: "building" };
+  const asServed = (asked) => {
+    const { pathname } = new URL(asked.request().url());
+    const [, part] = pathname.match(/\/background\/(\w+)\.txt$/) ?? [];
+    const [plain] = pathname.match(/\/read\/.*/) ?? [];
+    if (part) return asked.fulfill({ body: marks[part] });
+    if (plain && marks.manual !== "ready") return asked.fulfill({ path: join(site, plain) });
+    if (pathname.endsWith("/background.js")) return asked.fulfill({ path: join(ROOT, "www/background.js") });
+    if (pathname.endsWith("/suspension.js")) return WITHOUT_JSPI[1](asked);
+    if (!pathname.endsWith("/")) return asked.fallback();
+    return asked.fulfill({ contentType: "text/html", body: readFileSync(join(DIST, "index.html"), "utf8").replace(" data-wasm=", " data-background data-wasm=") });
+  };
+  const { page, errors, url } = await open("#program", { ...CALM, route: ["**/*", asServed] });
+  await page.locator('[data-action="example"]').click();
+  await dialog(page).getByText("The example could not be built").waitFor();
+  marks.example = "building";
+  await page.locator('[data-action="example"]').click();
+  await dialog(page).getByText("The example is still being built").waitFor();
+  marks.example = "ready";
+  await dialog(page).getByText("The interpreter for this browser is still being built").waitFor();
+  marks.interpreter = "ready";
+  await page.locator(".lab[data-program]").waitFor();
+
+  await page.goto(`${url}read/teaching.html#adapt-our-course`);
+  await page.getByRole("heading", { name: "手册正在构建" }).waitFor();
+  marks.manual = "failed";
+  await page.getByRole("heading", { name: "The manual could not be built" }).waitFor();
+  marks.manual = "ready";
+  await page.locator("#adapt-our-course").waitFor();
+  await page.waitForFunction(() => scrollY > 0);
   assert.deepEqual(errors, []);
 });
 

@@ -1,6 +1,7 @@
 //! The browser's services, which know nothing of the page's state. This file wraps the window, the clipboard, and
 //! event listeners that can all be disabled at once.
 
+pub(crate) mod background;
 pub(crate) mod double_tap;
 pub(crate) mod file_errors;
 pub(crate) mod load;

@@ -125,6 +125,9 @@ fn address() -> Option<String> {
     if let Some(parts) = at("data-parts") {
         address.search_params().set("parts", &parts);
     }
+    if browser::background::is_used() {
+        address.search_params().set("background", "");
+    }
     Some(address.href())
 }
 

@@ -1,13 +1,11 @@
-// Draws the figures of a built site with its own program (src/outline.rs): `node figures.mjs FOLDER [STAGING]`.
+// Draws the figures of a built site with its own program (src/outline.rs): `node figures.mjs FOLDER`.
 // It fills the empty figures of the plain pages, and writes the stills that www/boot.js shows while the program loads.
-// With STAGING, it first waits until Trunk has moved that folder's files to FOLDER.
 //
 // `read/stills` has the first figure of the front page and of each scenario with notes. A visit fetches one of them:
 // 2 kB with gzip as a rule, and at most 13 kB.
 
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { chapterPath } from "./course.mjs";
 import { ROOT, read } from "./files.mjs";
 import { lessonText } from "./markdown.mjs";
@@ -27,9 +25,8 @@ const IN_LESSON = [390, 533];
 const PREVIEW_WIDTH = 1200;
 /** The figures are laid out for Inter. The others are no wider, so their texts fit. */
 const PREVIEW_FONTS = "Inter, Helvetica, Arial, 'Liberation Sans', 'DejaVu Sans Condensed', sans-serif";
-const LONGEST_WAIT_S = 60;
 
-const [site, staging] = process.argv.slice(2);
+const [site] = process.argv.slice(2);
 
 function write(path, text) {
   mkdirSync(dirname(join(site, path)), { recursive: true });
@@ -74,11 +71,6 @@ async function writePreview(run, svg) {
   write(`read/${previewPath(run)}`, await png.toBuffer());
 }
 
-for (let seconds = 0; staging && existsSync(join(staging, "index.html")); seconds += 1) {
-  if (seconds > LONGEST_WAIT_S) throw new Error(`Trunk has left the site in ${staging}`);
-  await sleep(1000);
-}
-
 const program = await loadProgram(site);
 const release = releaseFolder(site);
 const { subjects, lessons, course } = JSON.parse(program.outline());
@@ -99,7 +91,7 @@ for (const language of LANGUAGES) {
   }
   for (const run of runs) {
     const page = new Page(questionPath(run), language);
-    // While the site is served, its plain pages may be older than its notes.
+    // Only the runs that `best_scenarios::with_first` lists have a question.
     if (!existsSync(join(site, "read", page.path))) continue;
     const notes = JSON.parse(painter.all_notes(notesOf(run), [LAPTOP, PHONE].flat()));
     fill(page, notes.map((note, at) => noteFigure(page, note, at)));

@@ -1,6 +1,5 @@
-// Writes the plain pages of a built site: `node plain.mjs FOLDER [KEPT]`. Only their search needs a script. Their texts
+// Writes the plain pages of a built site: `node plain.mjs FOLDER`. Only their search needs a script. Their texts
 // come from docs/ and from the site's own program (src/outline.rs). Their figures are empty until figures.mjs fills them.
-// With KEPT, a copy of them is kept in that folder, and used again until the manual changes.
 
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -9,7 +8,6 @@ import { chapterPage, chapterPath, readCourse } from "./course.mjs";
 import { writeLlmsText, writeSitemap } from "./crawlers.mjs";
 import { ROOT, copy, read } from "./files.mjs";
 import { colourScriptsWith } from "./highlight.mjs";
-import { keeping } from "./kept.mjs";
 import { COMMAND_REFERENCE } from "./markdown.mjs";
 import { navigation } from "./navigation.mjs";
 import { LANGUAGES, Page, withPreview } from "./page.mjs";
@@ -18,8 +16,9 @@ import { loadProgram, releaseFolder } from "./program.mjs";
 import { questionPage, questionPath, questionsPage } from "./questions.mjs";
 import { writeSearch } from "./search.mjs";
 import { sourcePages } from "./sources.mjs";
+import { writeStyles } from "./styles.mjs";
 
-const [site, kept] = process.argv.slice(2);
+const [site] = process.argv.slice(2);
 const out = join(site, "read");
 const release = releaseFolder(site);
 
@@ -34,13 +33,6 @@ function documents(folder) {
   return names.sort().map((name) => ({ path: folder + name, text: read(ROOT, "docs", folder, name) }));
 }
 
-/** Makes the site's page link to the plain pages: on its loading screen, and in its top bar and help (src/app/panels/shell). */
-function linkFromLaboratory() {
-  const help = '<link rel="help" href="read/index.html">';
-  const page = read(site, "index.html").replace(help, "").replace("</head>", `${help}</head>`);
-  writeFileSync(join(site, "index.html"), page.replace('<p hidden><a id="boot-read"', '<p><a id="boot-read"'));
-}
-
 /** The protocols with their questions, and the lessons, with their texts. */
 function protocolsAndLessons(program) {
   const { subjects, lessons: lessonNames } = JSON.parse(program.outline());
@@ -52,15 +44,6 @@ function protocolsAndLessons(program) {
   }
   const lessons = lessonNames.map((name) => ({ name, ...JSON.parse(program.lesson_outline(read(release, "lessons", `${name}.toml`))) }));
   return { subjects, protocols, lessons };
-}
-
-function writeStyles() {
-  const styles = read(release, read(site, "index.html").match(/styles-\w+\.css/)[0]);
-  const typeface = styles.match(/@font-face.*\n/)?.[0] ?? "";
-  // A copy, because kept pages outlast the release's folder.
-  for (const font of typeface.match(/(?<=url\()[^)]+/) ?? []) copy(join(release, font), join(out, font));
-  const files = ["styles/tokens.css", "read/read.css", "read/manual.css"];
-  write("read.css", typeface + files.map((name) => read(ROOT, "www", name)).join(""));
 }
 
 const all = [
@@ -113,15 +96,14 @@ async function writePages() {
     const { page } = contents;
     write(page.path, page.frame(contents, navigation(contents, { groups, subjects: unlisted, course, lessons })));
   }
-  writeStyles();
+  writeStyles(site);
   for (const name of ["figures", "pictures", "picture.png"]) copy(join(ROOT, "docs", name), join(out, name));
   await writeSearch(join(out, "search"), searched, groups);
   console.log(`${pages.length} plain pages are in ${out}`);
 }
 
 rmSync(out, { recursive: true, force: true });
-await (kept ? keeping(out, kept, writePages) : writePages());
-linkFromLaboratory();
+await writePages();
 writeFileSync(join(site, "index.html"), withPreview(read(site, "index.html")));
 writeLlmsText(site, readContents(all, []), all);
 writeSitemap(site);

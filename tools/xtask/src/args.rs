@@ -28,13 +28,13 @@ cargo xtask test [WORD] [--quick | --all | --long] [--lint] [--only STEP]... [--
     WORD         run only native tests whose name contains it, and build only their crates. A protocol's name
                  runs the tests in its own folder. With --only, filter the tests of that step instead
     --quick      check the format, too, and run the native tests even if they have passed
-    --all        also the slow native tests, those with wasmtime and in WebAssembly, and those of the page
+    --all        with wasmtime; also the slow native tests, those in WebAssembly, and those of the page
     --long       also the steps from native-long on, and every case where the other steps take a
                  sample. To run it in parts, name steps with --only, or stop it and start it again
     --lint       also the steps of lint
     --only STEP  run this step, of any tier or of lint
     --again      run also what has passed on the same inputs
-    Steps: native, slow, page-native, wasmtime, go-programs, python-programs, mermaid, wasm-node, wasm-browser, page,
+    Steps: native, slow, page-native, go-programs, python-programs, mermaid, wasm-node, wasm-browser, page,
     page-command, manual, page-engines, firefox, webkit, native-long, labs, lab-seeds, more-lab-seeds, twin,
     own-protocol, libraries, cargo-test, trunk-serve, wasm-pack, page-released, size, bench
 
@@ -89,8 +89,11 @@ pub enum Request {
         limit: u64,
     },
     Release(ReleaseStep),
-    /// Called by Trunk, see the hook in Trunk.toml.
+    /// Called by Trunk, see the hooks in Trunk.toml.
+    PreparePage,
     FinishPage,
+    /// Started by the last of those hooks.
+    BuildBackground,
 }
 
 #[derive(Debug, PartialEq, Eq)]
@@ -150,7 +153,9 @@ fn parse_from(mut parser: lexopt::Parser) -> Result<Request, lexopt::Error> {
             "bless" => bare(&mut parser, Request::Bless),
             "dist" => bare(&mut parser, Request::Dist),
             command @ ("finish-site" | "publish" | "release") => with_values(&mut parser, command),
+            "prepare-page" => bare(&mut parser, Request::PreparePage),
             "finish-page" => bare(&mut parser, Request::FinishPage),
+            "build-background" => bare(&mut parser, Request::BuildBackground),
             unknown => Err(format!("no command is called `{unknown}`").into()),
         },
         other => Err(other.unexpected()),

@@ -1,6 +1,7 @@
 //! Builds the runtime of nodes in JavaScript: QuickJS from its npm package, merged with www/javascript/driver.wat and
 //! with the bytecode of our part of Node.js.
 
+use std::fs;
 use std::path::Path;
 
 use crate::project::Project;
@@ -11,7 +12,7 @@ const SOURCES: &str = "www/javascript/node";
 const COMPILER: &str = "tools/xtask/site/bytecode.mjs";
 const QUICKJS: &str = "node_modules/quickjs-wasi/quickjs.wasm";
 const WASM_MERGE: &str = "node_modules/binaryen/bin/wasm-merge";
-/// The example in Rust, which is built first, has made this folder.
+const FOLDER: &str = "target/programs";
 const BUILT: &str = "target/programs/javascript.wasm";
 const BYTECODE: &str = "target/programs/bytecode.wat";
 const LICENCE: &str = "target/programs/javascript-licence.txt";
@@ -27,6 +28,8 @@ pub fn add_to_site(project: &Project, site: &Path) -> Result<(), Failure> {
     // npm gives its files a date of their own, so the list of packages stands for them.
     let mut inputs = sources.chain([DRIVER, COMPILER, "node_modules/.package-lock.json"].map(str::to_owned));
     if inputs.any(|input| changed(BUILT) <= changed(&input)) {
+        let folder = project.root.join(FOLDER);
+        fs::create_dir_all(&folder).map_err(folders::failure(&folder))?;
         programs::run(&mut project.command("node", &[COMPILER, QUICKJS, SOURCES, BYTECODE, LICENCE]))?;
         // Each module is followed by the name under which the others import it.
         let mut merge = project

@@ -2,6 +2,7 @@
 //! set-up first, so that a fresh machine with rustup needs nothing else.
 
 mod args;
+mod background;
 mod bench;
 mod bless;
 mod bugs;
@@ -18,6 +19,7 @@ mod install;
 mod installer;
 mod interpreter;
 mod javascript;
+mod lock;
 mod lock_files;
 mod mutants;
 mod named;
@@ -97,6 +99,8 @@ fn obey(request: Request) -> Result<ExitCode, Failure> {
         }
         Request::Release(step) => release::release(&project, &step).map(|()| ExitCode::SUCCESS),
         Request::Bless => bless::bless(&project),
+        Request::PreparePage => page::prepare(&project).map(|()| ExitCode::SUCCESS),
         Request::FinishPage => page::finish(&project).map(|()| ExitCode::SUCCESS),
+        Request::BuildBackground => page::build_background(&project).map(|()| ExitCode::SUCCESS),
     }
 }

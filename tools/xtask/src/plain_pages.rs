@@ -1,50 +1,83 @@
 //! Adds the plain pages to a site: the manual with its search, the lessons and the protocols, and their figures.
 
-use std::fs::{self, File};
-use std::io;
+use std::fs;
+use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::Path;
-use std::process::{Command, Stdio};
+use std::process::Command;
 
-use crate::project::Project;
-use crate::{Failure, process, programs};
+use crate::project::{Project, entries};
+use crate::{Failure, folders, process, programs, release_folder};
 
-/// `cargo xtask serve` sets this variable for Trunk's hook.
-pub const SERVED: &str = "NETSPLIT_SERVED";
+/// The first writes the pages, and the second draws their figures.
+const SCRIPTS: [&str; 2] = ["plain.mjs", "figures.mjs"];
 
-fn writer(project: &Project, site: &Path) -> Command {
-    let mut write = project.command("node", &["tools/xtask/site/plain.mjs"]);
-    write.arg(site);
-    write
-}
+/// A served manual is written again when one of these changes. The protocols' code is not among them, so their texts, their
+/// figures and the sources may be older than the page.
+const SOURCES: [&str; 9] = [
+    "README.md",
+    "CONTRIBUTING.md",
+    "crates/cli/reference.md",
+    "crates/teaching/course",
+    "crates/teaching/lessons",
+    "docs",
+    "tools/xtask/site",
+    "www/read",
+    "www/styles/tokens.css",
+];
 
-fn painter(project: &Project, site: &Path) -> Command {
-    let mut paint = project.command("node", &["tools/xtask/site/figures.mjs"]);
-    paint.arg(site);
-    paint
+fn script(project: &Project, name: &str, site: &Path) -> Command {
+    let mut node = project.command("node", &[&format!("tools/xtask/site/{name}")]);
+    node.arg(site);
+    node
 }
 
 pub fn add_to_site(project: &Project, site: &Path, log: &Path) -> Result<(), Failure> {
-    process::succeed(writer(project, site), log)?;
-    process::succeed(painter(project, site), log)
+    SCRIPTS.iter().try_for_each(|name| process::succeed(script(project, name, site), log))?;
+    let page = site.join("index.html");
+    folders::write(&page, with_links(&folders::read(&page)?))
 }
 
-/// For a page that is rebuilt on every change. A copy is kept, so that a change of code does not wait for the manual.
-/// The page works without the manual, so a failure is only told.
-pub fn add_to_served_site(project: &Project, staging: &Path) {
-    let kept = project.root.join("target/xtask/plain-pages");
-    if let Err(failure) = programs::run(writer(project, staging).arg(kept)) {
-        println!("This site has no manual: {failure}");
-    } else if let Err(error) = start_painter(project, staging) {
-        println!("The plain pages have no figures: {error}");
+/// Makes the page link to the plain pages: on its loading screen, and in its top bar and help (src/app/panels/shell).
+pub fn with_links(html: &str) -> String {
+    const HELP: &str = r#"<link rel="help" href="read/index.html">"#;
+    // A site may be finished again.
+    let html = html.replace(HELP, "").replacen("</head>", &format!("{HELP}</head>"), 1);
+    html.replacen(r#"<p hidden><a id="boot-read""#, r#"<p><a id="boot-read""#, 1)
+}
+
+/// Writes the plain pages of `site`, which has nothing but its page, and moves them to `folder`.
+pub fn write_apart(project: &Project, site: &Path, folder: &Path) -> Result<(), Failure> {
+    for name in SCRIPTS {
+        programs::run(&mut script(project, name, site))?;
     }
+    let of_page = [site.join("index.html"), release_folder::of(site)?];
+    for name in entries(site)? {
+        let path = site.join(&name);
+        if !of_page.contains(&path) {
+            fs::rename(&path, folder.join(name)).map_err(folders::failure(&path))?;
+        }
+    }
+    Ok(())
 }
 
-/// The figures take many seconds, so they are added while the page is being served. The painter ends by itself.
-fn start_painter(project: &Project, staging: &Path) -> io::Result<()> {
-    let log = project.log("figures");
-    log.parent().map(fs::create_dir_all).transpose()?;
-    // Trunk stages a site in a folder within the one that it serves.
-    let mut paint = painter(project, staging.parent().unwrap_or(staging));
-    paint.arg(staging).stdin(Stdio::null()).stdout(Stdio::null()).stderr(File::create(log)?);
-    paint.spawn().map(drop)
+/// Puts a page that says "The manual is being built" at the address of each plain page.
+pub fn add_placeholders(project: &Project, site: &Path) -> Result<(), Failure> {
+    programs::run(&mut script(project, "placeholders.mjs", site)).map(drop)
+}
+
+/// A text that changes with the [`SOURCES`].
+pub fn stamp(project: &Project) -> Result<String, Failure> {
+    let mut hasher = DefaultHasher::new();
+    for source in SOURCES.map(|name| project.root.join(name)) {
+        let mut paths = vec![source.clone()];
+        if source.is_dir() {
+            paths = folders::files(&source)?.iter().map(|name| source.join(name)).collect();
+        }
+        for path in paths {
+            // An editor's temporary file may be gone already.
+            let modified = path.metadata().and_then(|file| file.modified()).ok();
+            (path, modified).hash(&mut hasher);
+        }
+    }
+    Ok(format!("{:016x}", hasher.finish()))
 }

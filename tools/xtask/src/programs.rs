@@ -17,9 +17,9 @@ const PYTHON: &str = "examples/programs/python";
 const BUILT: &str = "target/programs";
 const FOR_WASI: [&str; 6] = ["--locked", "--release", "--target", WASI_TARGET, "--target-dir", BUILT];
 
-/// Builds the Rust example into the site.
-pub fn add_to_site(project: &Project, site: &Path) -> Result<(), Failure> {
-    folders::copy_file(&build_rust(project)?, &site.join(SITE_FOLDER).join("broadcast.wasm"))
+/// Builds the Rust example, and copies it into `folder`.
+pub fn copy_example(project: &Project, folder: &Path) -> Result<(), Failure> {
+    folders::copy_file(&build_rust(project)?, &folder.join("broadcast.wasm"))
 }
 
 /// Returns the path of the module.

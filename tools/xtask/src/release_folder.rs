@@ -40,6 +40,12 @@ pub fn of(site: &Path) -> Result<PathBuf, Failure> {
     Ok(site.join(folder.ok_or("the page does not name its program")?))
 }
 
+/// Copies the page of a built site, with that folder.
+pub fn copy_page(site: &Path, to: &Path) -> Result<(), Failure> {
+    folders::copy_file(&site.join("index.html"), &to.join("index.html"))?;
+    folders::copy(&of(site)?, &of(to)?)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

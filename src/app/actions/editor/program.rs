@@ -3,7 +3,7 @@
 use crate::app::actions::playing::{edit, run};
 use crate::app::actions::shell::{dialog, link, view};
 use crate::app::browser::file_errors::{too_large, unreadable};
-use crate::app::browser::{self, program_store, site_files};
+use crate::app::browser::{self, background, program_store, site_files};
 use crate::app::handle::App;
 use crate::app::state::editor::program::{Form, Pending, ProgramFile, WantedRun, digest};
 use crate::app::state::playing::run::CurrentRun;
@@ -32,6 +32,10 @@ const EXAMPLE: (&str, &str) = ("programs/broadcast.wasm", "broadcast.wasm");
 const TOO_LARGE_TO_SAVE: Words = words(
     "This run is too large for that file. Share saves it as a scenario file.",
     "这次运行太大，无法存入这种文件。可在“分享”中把它保存为场景文件。",
+);
+const EXAMPLE_NOT_BUILT: Words = words(
+    "The example could not be built. The terminal that runs the server says why.",
+    "示例未能构建。原因请看运行服务器的终端。",
 );
 const NO_PROGRAM: Words = words("The saved run names no program.", "保存的运行没有指定程序。");
 const DELETED: Words = words("This browser keeps no programs any more.", "此浏览器已不再保存任何程序。");
@@ -117,8 +121,17 @@ fn bundled(files: Vec<(String, Vec<u8>)>) -> Result<Option<(String, Vec<u8>)>, E
 /// Downloads the site's example and runs it.
 pub(crate) fn open_example(app: &App) {
     app.change(|state| state.programs.form = Form::default());
-    let bytes = site_files::built_in_bytes(EXAMPLE.0);
-    read(app, bytes, |app, bytes| check(app, EXAMPLE.1.to_owned(), bytes, true));
+    read(app, example(app.clone()), |app, bytes| check(app, EXAMPLE.1.to_owned(), bytes, true));
+}
+
+/// The example's bytes. `trunk serve` may still be building it.
+async fn example(app: App) -> Result<Vec<u8>, ErrorMessage> {
+    let request = app.state().programs.request;
+    let on_wait = move || app.change(|state| state.programs.awaits_example |= state.programs.request == request);
+    if !background::example_is_built(on_wait).await {
+        return Err(EXAMPLE_NOT_BUILT.into());
+    }
+    site_files::built_in_bytes(EXAMPLE.0).await
 }
 
 /// Waits for something, and goes on with it unless the dialog has been asked for something else by then.

@@ -20,6 +20,10 @@ use yew::prelude::*;
 
 const RETRY: Words = words("Try again", "重试");
 const RUNNING: Words = words("Running your program", "正在运行你的程序");
+const BUILDING_INTERPRETER: Words = words(
+    "The interpreter for this browser is still being built. Your program will start by itself in a few minutes.",
+    "此浏览器所需的解释器仍在构建。几分钟后，你的程序会自动运行。",
+);
 
 /// How the run stands with its program, for tests and style sheets; nothing if it has none.
 pub(crate) fn standing(state: &State) -> Option<&'static str> {
@@ -37,6 +41,7 @@ fn waits(state: &State) -> bool {
         Some(Pending::End | Pending::ShowFind(_) | Pending::ShowRetest(_) | Pending::ShowNeighbour(_)) => true,
         // The dialog says so itself.
         Some(Pending::Follow(_)) if state.ui.dialog != Some(Dialog::Program) => true,
+        _ if state.programs.awaits_interpreter() => state.ui.dialog != Some(Dialog::Program),
         _ => state.run.session().awaited().is_some(),
     }
 }
@@ -69,6 +74,9 @@ pub(crate) fn notice(app: &App) -> Html {
 
 /// How far the worker has come. Screen readers hear only that it works.
 fn progress(programs: &ProgramState, language: Language) -> Html {
+    if programs.awaits_interpreter() {
+        return html! { <p class="program-progress"><span role="status">{ language.of(BUILDING_INTERPRETER) }</span></p> };
+    }
     let (reached, of) = programs.progress().unwrap_or_default();
     let whole = |time: Time| describe::span(Span::secs(time.0 / Span::secs(1).0));
     let (done, all) = (whole(reached), whole(of));

@@ -1,6 +1,6 @@
 //! The dialog that takes a program: with the options of a test, or for a run that names it.
 
-use super::{progress, short};
+use super::{BUILDING_INTERPRETER, progress, short};
 use crate::app::actions::editor::program;
 use crate::app::browser;
 use crate::app::handle::App;
@@ -40,6 +40,10 @@ const STAYS: Words = words(
 );
 const DELETE: Words = words("Delete them", "删除它们");
 const READING: Words = words("Reading the program…", "正在读取程序……");
+const BUILDING_EXAMPLE: Words = words(
+    "The example is still being built. It will start by itself when it is ready.",
+    "示例仍在构建，完成后会自动运行。",
+);
 const ANYWAY: Words = words("Run it anyway", "仍然运行");
 const OWN_CHECKS: Words = words("Your own requests and checks", "自定义请求与检查");
 const OWN_CHECKS_HOW: Words = words(
@@ -80,6 +84,13 @@ fn Opening() -> Html {
         browser::focus(FIRST_FIELD);
     });
     let is_busy = programs.is_reading || programs.pending().is_some();
+    let busy_with = if programs.is_reading && programs.awaits_example {
+        BUILDING_EXAMPLE
+    } else if programs.awaits_interpreter() {
+        BUILDING_INTERPRETER
+    } else {
+        READING
+    };
     html! {
         <div class="writing">
             { match &programs.wanted {
@@ -90,7 +101,7 @@ fn Opening() -> Html {
             { choice(&app, programs.chosen.as_ref(), language) }
             { match (programs.pending(), &programs.chosen, &programs.wanted) {
                 (Some(Pending::Follow(_)), ..) => progress(programs, language),
-                _ if is_busy => html! { <p role="status">{ language.of(READING) }</p> },
+                _ if is_busy => html! { <p role="status">{ language.of(busy_with) }</p> },
                 (_, Some(chosen), Some(wanted)) => differing(&app, chosen, wanted, language),
                 (_, Some(_), None) => options(&app, language),
                 (_, None, Some(_)) => Html::default(),

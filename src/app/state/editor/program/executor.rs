@@ -23,6 +23,8 @@ pub(crate) struct Executor {
     orders: u32,
     /// How far the run under way has come, and of how much; nothing when the order is done.
     progress: Option<(Time, Time)>,
+    /// Whether the worker waits for the interpreter to be built.
+    awaits_interpreter: bool,
     /// Why the order cannot be done.
     failure: Option<ErrorMessage>,
     /// How the test of the order's first run ends.
@@ -35,6 +37,10 @@ impl Executor {
     /// How far the worker has come, and of how much; nothing if it is idle.
     pub fn progress(&self) -> Option<(Time, Time)> {
         self.progress
+    }
+    /// Whether the worker waits for the interpreter to be built.
+    pub fn awaits_interpreter(&self) -> bool {
+        self.awaits_interpreter
     }
     /// Why the latest order has failed.
     pub fn failure(&self) -> Option<&ErrorMessage> {
@@ -66,6 +72,7 @@ impl Executor {
         let fits = |order: &Order| order.program == program || is_source(order.program) && is_source(program);
         if !self.order.as_ref().is_some_and(fits) || self.client.is_none() {
             self.client = WorkerClient::spawn();
+            self.awaits_interpreter = false;
         }
         self.orders += 1;
         self.progress = Some((Time::ZERO, goals.first().map_or(Time::ZERO, |goal| goal.to.time)));
@@ -105,6 +112,7 @@ impl Executor {
         for message in messages {
             match message {
                 WorkerMessage::News(News::Execution(news)) => self.hear(news),
+                WorkerMessage::News(News::AwaitsInterpreter(is_waiting)) => self.awaits_interpreter = is_waiting,
                 WorkerMessage::Failed(WorkerError::Exception(reason)) => self.break_down(&reason),
                 WorkerMessage::Failed(error) => self.fail(error.into()),
                 WorkerMessage::News(_) | WorkerMessage::Done => {}
@@ -140,6 +148,7 @@ impl Executor {
     fn fail(&mut self, reason: ErrorMessage) {
         self.failure.get_or_insert(reason);
         (self.client, self.progress) = (None, None);
+        self.awaits_interpreter = false;
     }
 }
 

@@ -87,6 +87,8 @@ pub(crate) struct ProgramState {
     pub wrong: Option<ErrorMessage>,
     /// Whether a file is being read or downloaded.
     pub is_reading: bool,
+    /// Whether that file is the example, and is still being built.
+    pub awaits_example: bool,
     /// Counts what the dialog was asked to open. What arrives for an earlier request is dropped.
     pub request: u32,
 }
@@ -99,6 +101,10 @@ impl ProgramState {
     /// How far the worker has come, and of how much; nothing if it is idle.
     pub fn progress(&self) -> Option<(Time, Time)> {
         self.executor.progress()
+    }
+    /// Whether the worker waits for `trunk serve` to build the interpreter.
+    pub fn awaits_interpreter(&self) -> bool {
+        self.executor.awaits_interpreter()
     }
     /// Why the worker has given up on the current run.
     pub fn failure(&self) -> Option<&ErrorMessage> {
@@ -148,6 +154,7 @@ impl ProgramState {
     /// Gives up whatever was being opened.
     pub fn cancel(&mut self) {
         (self.pending, self.wanted, self.wrong, self.is_reading) = (None, None, None, false);
+        self.awaits_example = false;
         self.request += 1;
     }
 
