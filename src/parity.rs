@@ -54,7 +54,11 @@ mod tests {
         // The package in the root has this test, too.
         let mut folders = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).ancestors();
         let root = folders.find(|it| it.join("Trunk.toml").exists()).expect("the test runs in a checkout");
-        let written = gallery::entries().map(|entry| entry.full_name());
+        let is_blessing = std::env::var_os("NETSPLIT_BLESS").is_some();
+        // In a quick run, crates/analysis/tests/gallery.rs checks the gallery's lines, because it plays those runs anyway.
+        let is_quick = std::env::var_os("NETSPLIT_SAMPLE").is_some() && !is_blessing;
+        let skipped = if is_quick { gallery::entries().count() } else { 0 };
+        let written = gallery::entries().skip(skipped).map(|entry| entry.full_name());
         let names = written.chain((0..GENERATED).map(|seed| format!("generated {seed}")));
         let plain = names.map(|name| format!("{name}: {}", hashes(&name, None).expect(&name)));
         let solved = EXERCISES.iter().map(|name| {
@@ -64,13 +68,13 @@ mod tests {
         });
         let found: Vec<String> = plain.chain(solved).collect();
         let file = root.join("tests/parity/expected.txt");
-        if std::env::var_os("NETSPLIT_BLESS").is_some() {
+        if is_blessing {
             std::fs::write(&file, found.join("\n") + "\n").expect("the checkout can be written");
         }
         let expected = std::fs::read_to_string(file).expect("the file is there");
-        for (found, expected) in found.iter().zip(expected.lines()) {
+        for (found, expected) in found.iter().zip(expected.lines().skip(skipped)) {
             assert_eq!(found, expected, "this machine plays another run; if that is meant, run `cargo xtask bless`");
         }
-        assert_eq!(found.len(), expected.lines().count(), "the number of runs");
+        assert_eq!(skipped + found.len(), expected.lines().count(), "the number of runs");
     }
 }

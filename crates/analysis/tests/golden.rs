@@ -4,6 +4,7 @@
 //! - `runs.txt`: a line for each scenario, with its events, its hash, and its verdicts;
 //! - `transcripts/`: for each protocol its calm scenario and its shortest one, not counting the intro, told event by event.
 
+use crate::gallery::Check;
 use netsplit_analysis::flaws::flaws;
 use netsplit_analysis::transcript;
 use netsplit_run::{Progress, Session, gallery, open};
@@ -22,17 +23,17 @@ pub struct GoldenFiles {
     lengths: BTreeMap<&'static str, Vec<(u32, String)>>,
 }
 
-impl GoldenFiles {
-    /// Takes a run that has ended.
-    pub fn add(&mut self, name: &str, session: &dyn Session) {
+impl Check for GoldenFiles {
+    fn at_end(&mut self, session: &dyn Session) {
+        let name = &session.scenario().name;
         self.runs.push_str(&format!("{name}: {}\n", verdicts(session)));
         if !netsplit_run::gallery::is_intro(session.scenario()) {
             self.lengths.entry(session.about().name).or_default().push((session.cursor().events, name.to_owned()));
         }
     }
 
-    pub fn compare(self) {
-        let mut files = BTreeMap::from([("runs.txt".to_owned(), self.runs)]);
+    fn finish(&mut self) {
+        let mut files = BTreeMap::from([("runs.txt".to_owned(), self.runs.clone())]);
         for lengths in self.lengths.values() {
             let [first, others @ ..] = lengths.as_slice() else { continue };
             for (_, name) in std::iter::once(first).chain(others.iter().min()) {

@@ -1,8 +1,9 @@
 //! The picture of logs, for the protocols of the catalogue.
 
+use crate::gallery::Check;
 use netsplit_analysis::picture::{BeforeCrashes, Logs, NoEffect, Read};
 use netsplit_protocols::raft::{Raft, View};
-use netsplit_run::{Progress, Recorded, gallery, open_unhashed};
+use netsplit_run::{Progress, Recorded, Session, gallery, open_unhashed};
 use netsplit_sim::{NodeId, Span, Time, World};
 use std::collections::BTreeMap;
 
@@ -93,43 +94,54 @@ fn a_read_at_a_leader_that_is_cut_off_waits() {
 }
 
 /// Holds each picture against the servers' own state, and not against the cards that it is made from.
-#[test]
-fn no_picture_of_the_gallery_shows_more_than_has_happened() {
-    let mut seen = Vec::new();
-    for entry in gallery::entries().filter(|entry| entry.about.name.starts_with("raft")) {
-        let mut session = open_unhashed(entry.scenario().unwrap()).unwrap();
-        let (mut cache, mut committed) = (BeforeCrashes::default(), BTreeMap::new());
-        while session.advance(session.scenario().until, 1) != Progress::Reached && session.cursor().events < 1_500 {
-            let Recorded::Run(run) = session.recorded() else { unreachable!("it is simulated") };
-            let world: &World<Raft> = run.world().typed().unwrap().downcast_ref().unwrap();
-            let server = |node| if let View::Server(server) = world.view(node)? { Some(server) } else { None };
-            for server in world.ids().filter_map(server) {
-                let terms = (1..=server.commit_index()).filter_map(|it| Some((it, server.log().term_at(it)?)));
-                committed.extend(terms.map(|(index, term)| (index, term.to_string())));
-            }
-            if !session.violations().is_empty() {
-                break;
-            }
-            let Some(logs) = Logs::of(&*session, session.names(), &mut cache) else { continue };
-            let place = format!("{} at {}", entry.full_name(), session.cursor().time);
-            assert!(logs.committed <= committed.keys().last().copied().or(Some(0)), "{place}");
-            for row in &logs.rows {
-                for cell in &row.entries {
-                    let is_committed = committed.get(&cell.index) == cell.term.as_ref();
-                    let is_before_line = Some(cell.index) <= logs.committed
-                        && row.first_conflicting().is_none_or(|first| cell.index < first);
-                    let is_shown_elsewhere =
-                        logs.rows.iter().filter_map(|it| it.entry(cell.index)).any(|it| it.is_committed);
-                    let looks_committed = cell.is_committed || is_before_line && is_shown_elsewhere;
-                    assert!(is_committed || !looks_committed, "{place}: {cell:?}");
-                    assert!(
-                        cell.no_effect.is_none_or(|it| (it == NoEffect::Conflict) != is_committed),
-                        "{place}: {cell:?}"
-                    );
-                    seen.extend(cell.no_effect.filter(|it| !seen.contains(it)));
-                }
+#[derive(Default)]
+pub struct LogsShowOnlyWhatHappened {
+    before_crashes: BeforeCrashes,
+    /// The term of each index that some server of this run has committed.
+    committed: BTreeMap<u64, String>,
+    seen: Vec<NoEffect>,
+}
+
+impl Check for LogsShowOnlyWhatHappened {
+    fn begin(&mut self, run: &dyn Session) -> bool {
+        self.before_crashes = BeforeCrashes::default();
+        self.committed.clear();
+        run.about().name.starts_with("raft")
+    }
+
+    fn after_event(&mut self, run: &dyn Session) {
+        if run.cursor().events >= 1_500 || !run.violations().is_empty() {
+            return;
+        }
+        let Recorded::Run(recording) = run.recorded() else { unreachable!("it is simulated") };
+        let world: &World<Raft> = recording.world().typed().unwrap().downcast_ref().unwrap();
+        let server = |node| if let View::Server(server) = world.view(node)? { Some(server) } else { None };
+        for server in world.ids().filter_map(server) {
+            let terms = (1..=server.commit_index()).filter_map(|it| Some((it, server.log().term_at(it)?)));
+            self.committed.extend(terms.map(|(index, term)| (index, term.to_string())));
+        }
+        let Some(logs) = Logs::of(run, run.names(), &mut self.before_crashes) else { return };
+        let time = run.cursor().time;
+        assert!(logs.committed <= self.committed.keys().last().copied().or(Some(0)), "at {time}");
+        for row in &logs.rows {
+            for cell in &row.entries {
+                let is_committed = self.committed.get(&cell.index) == cell.term.as_ref();
+                let is_before_line = Some(cell.index) <= logs.committed
+                    && row.first_conflicting().is_none_or(|first| cell.index < first);
+                let is_shown_elsewhere =
+                    logs.rows.iter().filter_map(|it| it.entry(cell.index)).any(|it| it.is_committed);
+                let looks_committed = cell.is_committed || is_before_line && is_shown_elsewhere;
+                assert!(is_committed || !looks_committed, "at {time}: {cell:?}");
+                assert!(
+                    cell.no_effect.is_none_or(|it| (it == NoEffect::Conflict) != is_committed),
+                    "at {time}: {cell:?}"
+                );
+                self.seen.extend(cell.no_effect.filter(|it| !self.seen.contains(it)));
             }
         }
     }
-    assert_eq!(seen.len(), 4, "{seen:?}");
+
+    fn finish(&mut self) {
+        assert_eq!(self.seen.len(), 4, "{:?}", self.seen);
+    }
 }

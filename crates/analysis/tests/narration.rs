@@ -1,5 +1,6 @@
 //! Every move says what a node did, and why.
 
+use crate::gallery::Check;
 use netsplit_analysis::assumptions::breaches;
 use netsplit_analysis::narrate;
 use netsplit_analysis::picture::{PictureHistory, of_kind, opening};
@@ -233,4 +234,51 @@ fn a_sentence_does_not_depend_on_what_was_told_before() {
         run.advance(run.scenario().until, 100);
     }
     assert_eq!(sentences(&*run), sentences(&*fresh));
+}
+
+/// The protocols in Rust that lessons and puzzles use.
+const TAUGHT: [&str; 13] = [
+    "abd",
+    "causal-broadcast",
+    "chandy-lamport",
+    "failure-detector",
+    "gossip",
+    "paxos",
+    "pbft",
+    "quorum-kv",
+    "raft",
+    "raft-kv",
+    "reliable-link",
+    "two-phase-commit",
+    "vector-clock",
+];
+
+/// In the protocols that are taught, every delivery has a whole sentence in both languages.
+#[derive(Default)]
+pub struct NoDeliveryIsSilent {
+    causes: usize,
+}
+
+impl Check for NoDeliveryIsSilent {
+    fn begin(&mut self, run: &dyn Session) -> bool {
+        TAUGHT.contains(&run.about().name)
+    }
+
+    fn at_end(&mut self, run: &dyn Session) {
+        const EVENTS: usize = 3_000;
+        for (event, row) in run.trace().events().take(EVENTS) {
+            let What::Deliver(message) = row.what else { continue };
+            let Some(told) = narrate(run, event, |span| span.to_string()) else {
+                panic!("it says nothing of {:?}", run.trace().message(message).map(|it| it.tag.name));
+            };
+            let sentence = told.sentence();
+            assert!(told.is_complete && !sentence.en.contains(['?', '\u{fffc}']), "{sentence:?}");
+            assert!(!sentence.en.ends_with(['.', ' ']) && !sentence.zh.is_ascii(), "{sentence:?}");
+            self.causes += usize::from(told.cause.is_some());
+        }
+    }
+
+    fn finish(&mut self) {
+        assert!(self.causes > 1_000, "only {} causes", self.causes);
+    }
 }

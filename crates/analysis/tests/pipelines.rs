@@ -1,18 +1,15 @@
 //! The pipelines of the catalogue's scripts, compared with the state of their nodes.
 
+use crate::gallery::Check;
 use netsplit_analysis::picture::{card_of, own, throughput};
 use netsplit_protocols::picture::{Body, Pipeline};
-use netsplit_run::{Progress, Session, catalogue, gallery, open};
+use netsplit_run::{Progress, Session, gallery, open};
 use netsplit_sim::card::{Item, RowKind};
 use netsplit_sim::{NodeId, Span, Time};
 
-fn sessions(protocol: &str) -> impl Iterator<Item = (&'static str, Box<dyn Session>)> {
-    let about = catalogue::about(protocol).expect("it is in the catalogue");
-    gallery::of(about).map(|entry| (entry.name, open(entry.scenario().expect("it reads")).expect("it plays")))
-}
-
 fn at(protocol: &str, scenario: &str, millis: u64) -> Box<dyn Session> {
-    let (_, mut session) = sessions(protocol).find(|(name, _)| *name == scenario).expect("it is in the gallery");
+    let scenario = gallery::find(&format!("{protocol}/{scenario}")).expect("it is in the gallery");
+    let mut session = open(scenario).expect("it plays");
     while session.advance(Time::ZERO + Span::millis(millis), u32::MAX) == Progress::Violated {}
     session
 }
@@ -42,19 +39,20 @@ fn compare_with_cards(pipeline: &Pipeline, session: &dyn Session, place: &str) {
     }
 }
 
-#[test]
-fn every_pipeline_shows_what_the_nodes_hold_after_every_event() {
-    for protocol in ["cache", "chain-replication", "primary-backup", "kafka-replication"] {
-        for (name, mut session) in sessions(protocol) {
-            while session.step() && session.cursor().time <= session.scenario().until {
-                let place = format!("{protocol}/{name} after {} events", session.cursor().events);
-                let picture = own(&*session, &mut Default::default()).expect(&place);
-                assert!(!picture.caption.en.contains("of the script"), "{place}: {}", picture.caption.en);
-                let Body::Pipeline(pipeline) = &picture.body else { panic!("{place} has no pipeline") };
-                assert!(pipeline.stages[0].contains(&client(&*session)), "{place}");
-                compare_with_cards(pipeline, &*session, &place);
-            }
-        }
+pub struct PipelinesShowWhatNodesHold;
+
+impl Check for PipelinesShowWhatNodesHold {
+    fn begin(&mut self, run: &dyn Session) -> bool {
+        ["cache", "chain-replication", "primary-backup", "kafka-replication"].contains(&run.about().name)
+    }
+
+    fn after_event(&mut self, run: &dyn Session) {
+        let place = format!("after {} events", run.cursor().events);
+        let picture = own(run, &mut Default::default()).expect(&place);
+        assert!(!picture.caption.en.contains("of the script"), "{place}: {}", picture.caption.en);
+        let Body::Pipeline(pipeline) = &picture.body else { panic!("there is no pipeline {place}") };
+        assert!(pipeline.stages[0].contains(&client(run)), "{place}");
+        compare_with_cards(pipeline, run, &place);
     }
 }
 

@@ -1,12 +1,13 @@
 //! Holds the pictures of the whole gallery against their runs: what is drawn has happened by then. `logs.rs` does that for
 //! Raft's entries, and `explanations.rs` for the arrows of stories.
 
-use netsplit_analysis::picture::{BeforeCrashes, Logs, PictureHistory, cards, of_kind, opening, requests};
+use crate::gallery::Check;
+use netsplit_analysis::picture::{BeforeCrashes, Logs, PictureHistory, Request, cards, of_kind, opening, requests};
 use netsplit_analysis::why::{Failure, wrong_facts};
-use netsplit_protocols::picture::{Body, Phases, Progress as ArrowProgress};
+use netsplit_protocols::picture::{Body, Phases, Picture, Progress as ArrowProgress};
 use netsplit_run::{Cursor, Progress, Session, gallery, open_unhashed};
 use netsplit_sim::NodeId;
-use netsplit_sim::card::Item;
+use netsplit_sim::card::{Card, Item};
 use netsplit_sim::trace::Fate;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -15,59 +16,82 @@ use std::collections::{BTreeMap, BTreeSet};
 const EVENTS: u32 = 400;
 const STEPS: u32 = 12;
 
-fn open(name: &str) -> Box<dyn Session> {
-    open_unhashed(gallery::find(name).unwrap()).unwrap()
-}
-
-/// Plays so many events, past violations. False at the end.
-fn play(session: &mut dyn Session, events: u32) -> bool {
-    let (before, until) = (session.cursor().events, session.scenario().until);
-    let left = |session: &dyn Session| before + events - session.cursor().events;
-    while left(session) > 0 && session.advance(until, left(session)) == Progress::Violated {}
-    session.cursor().events > before
-}
-
 fn phases(session: &dyn Session, history: &mut PictureHistory) -> Option<Phases> {
     if let Body::Phases(phases) = of_kind(session, opening(session), history)?.body { Some(phases) } else { None }
 }
 
-/// The pictures that are compared, in words.
-fn drawn(session: &dyn Session) -> String {
-    let own = of_kind(session, opening(session), &mut PictureHistory::default());
-    let logs = Logs::of(session, session.names(), &mut BeforeCrashes::default());
-    format!("{own:#?} {logs:#?} {:#?} {:#?}", cards(session), requests(session))
+/// The pictures that are compared.
+#[derive(PartialEq, Debug)]
+struct Pictures {
+    own: Option<Picture>,
+    logs: Option<Logs>,
+    cards: Vec<Card>,
+    requests: Vec<Request>,
 }
 
-#[test]
-fn a_picture_shows_only_what_has_arrived_or_is_answered_and_knows_nothing_of_later_events() {
-    let (mut arrived, mut answered) = (0, 0);
-    for name in gallery::entries().map(|entry| entry.full_name()) {
-        let mut session = open(&name);
-        play(&mut *session, EVENTS);
-        let stride = (session.cursor().events / STEPS).max(1);
-        let mut live = open(&name);
-        while live.cursor().events + stride <= session.trace().len() && play(&mut *live, stride) {
-            let Cursor { events, time } = live.cursor();
-            session.seek(events);
-            if session.cursor().time < time {
-                session.seek_time(time);
-            }
-            let (known, seen) = (drawn(&*session), drawn(&*live));
-            assert_eq!(known.lines().zip(seen.lines()).find(|(a, b)| a != b), None, "{name} after {events} events");
-            let history = live.history();
-            for request in requests(&*session).iter().filter(|it| it.answer.is_some()) {
-                assert!(history.iter().any(|it| it.id == request.id && it.answer.is_some()), "{name}: {request:?}");
-                answered += 1;
-            }
-            let rounds = phases(&*session, &mut PictureHistory::default()).map_or(Vec::new(), |it| it.rounds);
-            for arrow in rounds.iter().flat_map(|it| &it.columns).flat_map(|it| &it.arrows) {
-                let is_delivered = matches!(live.trace().message(arrow.id).unwrap().fate, Fate::Delivered(_));
-                assert_eq!(arrow.progress == ArrowProgress::Arrived, is_delivered, "{name} at {time}: {arrow:?}");
-                arrived += u32::from(is_delivered);
-            }
+impl Pictures {
+    fn of(session: &dyn Session) -> Pictures {
+        Pictures {
+            own: of_kind(session, opening(session), &mut PictureHistory::default()),
+            logs: Logs::of(session, session.names(), &mut BeforeCrashes::default()),
+            cards: cards(session),
+            requests: requests(session),
         }
     }
-    assert!(arrived > 5_000 && answered > 1_000, "{arrived} arrows, {answered} answers");
+}
+
+/// A picture shows only what has arrived or is answered, and is the same if later events are already recorded.
+#[derive(Default)]
+pub struct PicturesIgnoreTheFuture {
+    /// The same run, played ahead.
+    ahead: Option<Box<dyn Session>>,
+    events_between_looks: u32,
+    arrived: u32,
+    answered: u32,
+}
+
+impl Check for PicturesIgnoreTheFuture {
+    fn begin(&mut self, run: &dyn Session) -> bool {
+        let mut ahead = open_unhashed(run.scenario().clone()).unwrap();
+        while ahead.cursor().events < EVENTS
+            && ahead.advance(run.scenario().until, EVENTS - ahead.cursor().events) == Progress::Violated
+        {}
+        self.events_between_looks = (ahead.cursor().events / STEPS).max(1);
+        self.ahead = Some(ahead);
+        true
+    }
+
+    fn after_event(&mut self, run: &dyn Session) {
+        let Cursor { events, time } = run.cursor();
+        if events > EVENTS || !events.is_multiple_of(self.events_between_looks) {
+            return;
+        }
+        let ahead = self.ahead.as_deref_mut().expect("the run has begun");
+        ahead.seek(events);
+        if ahead.cursor().time < time {
+            ahead.seek_time(time);
+        }
+        let (with_future, live) = (Pictures::of(ahead), Pictures::of(run));
+        if with_future != live {
+            let (with_future, live) = (format!("{with_future:#?}"), format!("{live:#?}"));
+            panic!("after {events} events: {:?}", with_future.lines().zip(live.lines()).find(|(a, b)| a != b));
+        }
+        let history = run.history();
+        for request in live.requests.iter().filter(|it| it.answer.is_some()) {
+            assert!(history.iter().any(|it| it.id == request.id && it.answer.is_some()), "{request:?}");
+            self.answered += 1;
+        }
+        let Some(Picture { body: Body::Phases(phases), .. }) = live.own else { return };
+        for arrow in phases.rounds.iter().flat_map(|it| &it.columns).flat_map(|it| &it.arrows) {
+            let is_delivered = matches!(run.trace().message(arrow.id).unwrap().fate, Fate::Delivered(_));
+            assert_eq!(arrow.progress == ArrowProgress::Arrived, is_delivered, "at {time}: {arrow:?}");
+            self.arrived += u32::from(is_delivered);
+        }
+    }
+
+    fn finish(&mut self) {
+        assert!(self.arrived > 5_000 && self.answered > 1_000, "{} arrows, {} answers", self.arrived, self.answered);
+    }
 }
 
 /// Who has ever accepted what, read from the disks.
@@ -101,63 +125,83 @@ impl Votes {
     }
 }
 
-#[test]
-fn what_is_drawn_as_chosen_has_had_a_majority() {
-    let (mut values, mut slots) = (0, 0);
-    for entry in gallery::entries().filter(|entry| entry.about.name.ends_with("paxos")) {
-        let (name, mut votes, mut history) = (entry.full_name(), Votes::default(), PictureHistory::default());
-        let mut session = open(&name);
-        // With these bugs, a protocol takes less than a majority for a quorum, or forgets its votes.
-        while session.scenario().bugs.is_empty() && session.cursor().events < EVENTS && play(&mut *session, 1) {
-            let (acceptors, time) = (votes.count(&*session), session.cursor().time);
-            if let Some(logs) = Logs::of(&*session, session.names(), &mut BeforeCrashes::default()) {
-                for cell in logs.rows.iter().flat_map(|row| &row.entries).filter(|it| it.is_committed) {
-                    assert!(votes.is_chosen(&cell.index.to_string(), acceptors), "{name} at {time}: {cell:?}");
-                    slots += 1;
-                }
-                continue;
-            }
-            let outcomes =
-                phases(&*session, &mut history).into_iter().flat_map(|it| it.rounds).flat_map(|it| it.outcome);
-            let rows = cards(&*session).into_iter().flat_map(|card| card.rows).flat_map(|row| row.items);
-            for item in outcomes.chain(rows) {
-                for part in item.parts() {
-                    let Item::Value(value) = part else { continue };
-                    assert!(!value.settled || votes.is_chosen(&value.text, acceptors), "{name} at {time}: {value:?}");
-                    values += u32::from(value.settled);
-                }
-            }
-        }
-    }
-    assert!(values > 100 && slots > 100, "{values} values, {slots} slots");
+/// What Paxos and Multi-Paxos draw as chosen has had a majority.
+#[derive(Default)]
+pub struct ChosenValuesHadAMajority {
+    votes: Votes,
+    history: PictureHistory,
+    values: u32,
+    slots: u32,
 }
 
-#[test]
-fn what_a_chain_draws_as_committed_is_the_same_at_every_server_that_has_it() {
-    let mut compared = 0;
-    for name in gallery::entries().map(|entry| entry.full_name()).filter(|it| it.starts_with("chain-replication/")) {
-        let mut session = open(&name);
-        while session.cursor().events < EVENTS && play(&mut *session, 1) {
-            let picture = of_kind(&*session, opening(&*session), &mut PictureHistory::default());
-            let Some(Body::Pipeline(pipeline)) = picture.map(|it| it.body) else { continue };
-            let disks =
-                Vec::from_iter(session.nodes().iter().filter_map(|it| session.state(it.id)).map(|it| it.durable));
-            for index in 0..pipeline.watermark.map_or(0, |(count, _)| count) {
-                let updates: Vec<&Value> = disks.iter().filter_map(|disk| disk["history"].get(index)).collect();
-                assert!(
-                    updates.windows(2).all(|it| it[0] == it[1]),
-                    "{name} at {}: {updates:?}",
-                    session.cursor().time
-                );
-                compared += updates.len();
+impl Check for ChosenValuesHadAMajority {
+    fn begin(&mut self, run: &dyn Session) -> bool {
+        self.votes = Votes::default();
+        self.history = PictureHistory::default();
+        // With their bugs, these protocols take less than a majority for a quorum, or forget their votes.
+        run.about().name.ends_with("paxos") && run.scenario().bugs.is_empty()
+    }
+
+    fn after_event(&mut self, run: &dyn Session) {
+        if run.cursor().events > EVENTS {
+            return;
+        }
+        let (acceptors, time) = (self.votes.count(run), run.cursor().time);
+        if let Some(logs) = Logs::of(run, run.names(), &mut BeforeCrashes::default()) {
+            for cell in logs.rows.iter().flat_map(|row| &row.entries).filter(|it| it.is_committed) {
+                assert!(self.votes.is_chosen(&cell.index.to_string(), acceptors), "at {time}: {cell:?}");
+                self.slots += 1;
+            }
+            return;
+        }
+        let outcomes = phases(run, &mut self.history).into_iter().flat_map(|it| it.rounds).flat_map(|it| it.outcome);
+        let rows = cards(run).into_iter().flat_map(|card| card.rows).flat_map(|row| row.items);
+        for item in outcomes.chain(rows) {
+            for part in item.parts() {
+                let Item::Value(value) = part else { continue };
+                assert!(!value.settled || self.votes.is_chosen(&value.text, acceptors), "at {time}: {value:?}");
+                self.values += u32::from(value.settled);
             }
         }
     }
-    assert!(compared > 1_000, "{compared}");
+
+    fn finish(&mut self) {
+        assert!(self.values > 100 && self.slots > 100, "{} values, {} slots", self.values, self.slots);
+    }
+}
+
+/// What a chain draws as committed is the same at every server that has it.
+#[derive(Default)]
+pub struct ChainsAgreeOnCommittedUpdates {
+    compared: usize,
+}
+
+impl Check for ChainsAgreeOnCommittedUpdates {
+    fn begin(&mut self, run: &dyn Session) -> bool {
+        run.about().name == "chain-replication"
+    }
+
+    fn after_event(&mut self, run: &dyn Session) {
+        if run.cursor().events > EVENTS {
+            return;
+        }
+        let picture = of_kind(run, opening(run), &mut PictureHistory::default());
+        let Some(Body::Pipeline(pipeline)) = picture.map(|it| it.body) else { return };
+        let disks = Vec::from_iter(run.nodes().iter().filter_map(|it| run.state(it.id)).map(|it| it.durable));
+        for index in 0..pipeline.watermark.map_or(0, |(count, _)| count) {
+            let updates: Vec<&Value> = disks.iter().filter_map(|disk| disk["history"].get(index)).collect();
+            assert!(updates.windows(2).all(|it| it[0] == it[1]), "at {}: {updates:?}", run.cursor().time);
+            self.compared += updates.len();
+        }
+    }
+
+    fn finish(&mut self) {
+        assert!(self.compared > 1_000, "{}", self.compared);
+    }
 }
 
 fn marked(name: &str, culprit: Option<NodeId>) -> Vec<String> {
-    let mut session = open(name);
+    let mut session = open_unhashed(gallery::find(name).unwrap()).unwrap();
     session.advance(session.scenario().until, u32::MAX);
     let failure = Failure::all(&*session).remove(0);
     let facts = wrong_facts(&failure, culprit);

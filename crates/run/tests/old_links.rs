@@ -22,13 +22,9 @@ fn stored() -> Vec<(String, String)> {
     words.map(|(name, link)| (name.to_owned(), link.to_owned())).collect()
 }
 
-/// What is to be found among the stored links.
+/// What is to be found among the stored links, besides the gallery.
 fn kinds() -> BTreeMap<String, Link> {
     let mut kinds = BTreeMap::new();
-    for entry in gallery::entries() {
-        let scenario = entry.scenario().unwrap();
-        kinds.insert(entry.full_name(), at(scenario, Time::ZERO + Span::millis(500), View::default()));
-    }
     kinds.insert("clicks".to_owned(), clicks());
     kinds.insert("disk-lost".to_owned(), disk_lost());
     kinds.insert("by-hand".to_owned(), by_hand());
@@ -146,6 +142,7 @@ fn links_of_all_times_open() {
     }
 }
 
+/// `crates/analysis/tests/gallery/replays.rs` checks the same for the gallery.
 #[test]
 fn links_made_now_open_as_the_very_same_run() {
     for (name, link) in kinds() {
@@ -169,8 +166,13 @@ fn what_people_did_can_become_part_of_the_scenario() {
 #[test]
 fn a_link_of_every_kind_is_stored() {
     let stored: Vec<String> = stored().into_iter().map(|(name, _)| name).collect();
+    let mut links = kinds();
+    for entry in gallery::entries().filter(|entry| !stored.contains(&entry.full_name())) {
+        let link = at(entry.scenario().unwrap(), Time::ZERO + Span::millis(500), View::default());
+        links.insert(entry.full_name(), link);
+    }
     let mut new = String::new();
-    for (name, link) in kinds() {
+    for (name, link) in links {
         if !stored.contains(&name) {
             writeln!(new, "{name} {}", encode(&link).unwrap()).unwrap();
         }

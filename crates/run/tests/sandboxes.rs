@@ -5,11 +5,9 @@ use netsplit_run::by_hand::{is_paced, make_move, send_paced, waiting};
 use netsplit_run::names::request_name;
 use netsplit_run::offers::Offers;
 use netsplit_run::sandbox::{get_ready, sandbox_name};
-use netsplit_run::{Progress, Scenario, Session, Tree, catalogue, form, gallery, open, open_unhashed};
-use netsplit_sim::trace::What;
+use netsplit_run::{Progress, Scenario, Session, Tree, catalogue, form, gallery, open};
 use netsplit_sim::{Control, Intervention, NodeId, Prominence, Span};
 use serde_json::{Value, json};
-use std::collections::BTreeSet;
 
 fn sandbox(protocol: &str) -> Scenario {
     gallery::find(&sandbox_name(protocol)).expect("every protocol has a sandbox")
@@ -214,30 +212,4 @@ fn a_paced_broadcast_belongs_to_its_move() {
     assert_eq!(paced, [false, false, true, true]);
     let Intervention::Invoke(_, asked) = &run.interventions()[1].what else { panic!("the request comes first") };
     assert_eq!(request_name(asked), "commit");
-}
-
-#[test]
-fn every_timer_is_named_by_what_it_does() {
-    let mut lacking = BTreeSet::new();
-    let scenarios = gallery::entries().map(|entry| entry.scenario().expect("a scenario"));
-    for scenario in scenarios.filter(|scenario| scenario.script().is_none()) {
-        let mut run = open_unhashed(scenario).expect("a run");
-        let mut names = BTreeSet::new();
-        while run.cursor().events < 1_000 && run.advance(run.scenario().until, 50) == Progress::Paused {
-            names.extend(run.nodes().into_iter().flat_map(|node| node.timers).map(|timer| timer.name));
-        }
-        for (_, row) in run.trace().events() {
-            if let What::Timer(name) = row.what {
-                names.insert(name);
-            }
-        }
-        let protocol = run.about().name;
-        lacking.extend(
-            names
-                .into_iter()
-                .filter(|name| run.about().timer_action(name, None).is_none())
-                .map(|name| (protocol, name)),
-        );
-    }
-    assert!(lacking.is_empty(), "add these to `timers` in their protocols' about.rs: {lacking:?}");
 }

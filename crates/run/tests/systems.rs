@@ -20,18 +20,7 @@ fn scenarios(name: &str) -> Vec<Scenario> {
 }
 
 #[test]
-fn editing_a_system_keeps_its_run() {
-    for scenario in SYSTEMS.iter().flat_map(|system| scenarios(system.name)) {
-        assert_eq!(scenario.script(), None, "{} holds only the name", scenario.name);
-        let editable = script::editable(&scenario).expect("it is a script");
-        let printed = file::parse(&file::print(&editable)).expect("its file reads");
-        assert_eq!(printed, editable);
-        let (named, edited) = (played(scenario), played(editable));
-        assert_eq!(
-            (named.hash(), named.violations(), named.names()),
-            (edited.hash(), edited.violations(), edited.names())
-        );
-    }
+fn a_protocol_in_rust_has_no_script_to_edit() {
     assert_eq!(script::editable(&Scenario::new("raft")), None);
 }
 
