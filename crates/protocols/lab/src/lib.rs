@@ -472,25 +472,6 @@ impl<E: Entry> Lab<E> {
         lab
     }
 
-    /// Each of the protocol's bugs is found by the invariant that the catalogue names, in one of so many faulty runs.
-    pub fn finds_every_bug(plan: impl Fn() -> Plan<E>, seeds: u64, ops: &[(u16, E::Op)], roles: &[&str]) {
-        Lab::finds_every_bug_but(&[], plan, seeds, ops, roles);
-    }
-
-    /// The same but for some that take a schedule that no seed has.
-    pub fn finds_every_bug_but(
-        rare: &[&str],
-        plan: impl Fn() -> Plan<E>,
-        seeds: u64,
-        ops: &[(u16, E::Op)],
-        roles: &[&str],
-    ) {
-        for (number, bug) in E::ABOUT.bugs.iter().enumerate().filter(|(_, bug)| !rare.contains(&bug.name)) {
-            let finds = |seed| Lab::faulty(plan().bug(number), seed, ops, roles).violated() == Some(bug.breaks);
-            assert!((0..seeds).any(finds), "{} is not found", bug.name);
-        }
-    }
-
     /// Crashes each of the nodes after each event of a run until `until`, one at a time; restarts it 40 ms later, lets
     /// the run go on for a while and looks at it. Returns how many runs that were.
     pub fn crash_everywhere(&self, until: u64, nodes: &[u16], then: u64, look: impl Fn(&mut Lab<E>)) -> u32 {

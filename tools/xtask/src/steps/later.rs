@@ -3,7 +3,6 @@
 /// They take more than about three seconds, and no sample would do. The step `slow` of `--all` runs them.
 pub const SLOW: &[&str] = &[
     "a_run_that_stops_early_says_so",
-    "abd::tests::every_other_bug",
     "branches::whatever_is_done",
     "causality::vector_clocks_order",
     "collections::growing_sets",
@@ -29,7 +28,6 @@ pub const SLOW: &[&str] = &[
     "programs::a_failure_names_its_operations",
     "questions::a_short_search",
     "raft::tests::crash::a_crash_at_any_event",
-    "raft::tests::faults::every_bug_is_found",
     "real_processes::a_node_that_never_answers",
     "real_processes::requests_wait_until",
     "runs::a_shiviz_log_imports",
@@ -69,7 +67,6 @@ pub const LONG: &[&str] = &[
     "find::a_watch_misses",
     "find::pursuits_find",
     "floods::every_flood_ends",
-    "gallery::every_label_at_a_node",
     "go::the_example_broadcasts",
     "go::the_example_passes_kafka",
     "go::the_example_passes_transactions",
@@ -85,7 +82,6 @@ pub const LONG: &[&str] = &[
     "performance::every_run_of_the_gallery",
     "questions::a_whole_round",
     "sharded_kv::tests::a_crash_at_any_event",
-    "sharded_kv::tests::every_bug_is_found",
     "sweep::a_seed_stands_for_one_run",
     "sweep::every_bug_is_caught",
     "sweep::every_storm_ends",

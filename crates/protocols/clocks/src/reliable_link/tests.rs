@@ -1,5 +1,4 @@
-//! The reliable link: every rule, exactly once under every loss rate, crashes everywhere, and every bug caught by its
-//! invariant.
+//! The reliable link: every rule, exactly once under every loss rate, and crashes everywhere.
 
 mod card;
 
@@ -217,11 +216,6 @@ fn with_every_rule_in_place_nothing_is_found_and_all_arrives_in_the_end() {
         assert_eq!(nodes.figures()[1], 0, "seed {seed}: the outbox is empty");
         assert_eq!(last(&nodes).last().map(String::as_str), Some("the last"), "seed {seed}");
     }
-}
-
-#[test]
-fn every_bug_is_found_by_the_invariant_that_the_catalogue_names() {
-    Lab::finds_every_bug(pair, 400, &parcels(), &[]);
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Ben-Or's protocol: every rule, every invariant with its bug, and how many rounds it takes.
+//! Ben-Or's protocol: every rule, runs under faults, and how many rounds it takes.
 
 mod card;
 
@@ -207,11 +207,6 @@ fn with_every_rule_in_place_nothing_is_found_and_all_decide() {
         assert_eq!(processes.violation(), None, "seed {seed}");
         assert!(decision(&processes).is_some(), "seed {seed}");
     }
-}
-
-#[test]
-fn every_bug_is_found_by_the_invariant_that_the_catalogue_names() {
-    Processes::finds_every_bug(|| Plan::of(&[4]), 1_000, &ops(), &ROLES);
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Multi-Paxos: every rule, every invariant with its bug, and what it costs.
+//! Multi-Paxos: every rule, runs under faults, and what it costs.
 
 mod card;
 
@@ -244,11 +244,6 @@ fn with_every_rule_in_place_nothing_is_found_and_the_log_goes_on() {
         assert_eq!(service.violation(), None, "seed {seed}");
         assert_eq!((log(&service, 0), waiting(&service)), (log(&service, 1), 0), "seed {seed}");
     }
-}
-
-#[test]
-fn every_bug_is_found_by_the_invariant_that_the_catalogue_names() {
-    Service::finds_every_bug(plan, 1_000, &ops(), &ROLES);
 }
 
 #[test]

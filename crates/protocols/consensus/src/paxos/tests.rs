@@ -1,8 +1,7 @@
-//! Paxos: every rule, every invariant with its bug, and what it costs.
+//! Paxos: every rule, runs under faults, and what it costs.
 
 mod card;
 
-use netsplit_common::Entry;
 use netsplit_consensus::paxos::{Bug, Config, Line, Msg, Op, Paxos, Phase, Ret};
 use netsplit_lab::{Lab, Plan, refused, rules, violations};
 use netsplit_sample::sample;
@@ -238,20 +237,6 @@ fn with_every_rule_in_place_nothing_is_found_and_all_learn_one_value() {
         let mut servers = Servers::faulty(Plan::of(&[count]), seed, &ops(), &ROLES);
         servers.run(2_000);
         assert_eq!((servers.violation(), all_know(&servers)), (None, true), "seed {seed}");
-    }
-}
-
-/// A forgotten promise shows only if the crash falls between two phases of somebody else's first ballot: such seeds are
-/// too rare for a test of this length, and the one below makes it happen.
-#[test]
-fn every_other_bug_is_found_by_the_invariant_that_the_catalogue_names() {
-    for bug in [Bug::OwnValue, Bug::QuorumOfHalf, Bug::AcceptsBelowPromise] {
-        let about = &Paxos::ABOUT.bugs[bug as usize];
-        let found = (0..2_000).any(|seed| {
-            let plan = Plan::of(&[3]).bug(bug as usize);
-            Servers::faulty(plan, seed, &ops(), &ROLES).violated() == Some(about.breaks)
-        });
-        assert!(found, "{} is not found", about.name);
     }
 }
 

@@ -1,4 +1,4 @@
-//! The bully algorithm: every rule, every invariant with its bug, and its message counts.
+//! The bully algorithm: every rule, runs under faults, and its message counts.
 
 mod card;
 
@@ -184,11 +184,6 @@ fn with_every_rule_in_place_nothing_is_found_and_the_highest_leads() {
         let nodes = Nodes::faulty(Plan::of(&[4]), seed, &ops(), &ROLES);
         assert_eq!((nodes.violation(), agreed(&nodes)), (None, Some(3)), "seed {seed}");
     }
-}
-
-#[test]
-fn every_bug_is_found_by_the_invariant_that_the_catalogue_names() {
-    Nodes::finds_every_bug(|| Plan::of(&[4]), 1_000, &ops(), &ROLES);
 }
 
 #[test]

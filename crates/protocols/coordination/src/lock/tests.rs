@@ -1,4 +1,4 @@
-//! The lock: every rule, and every invariant with its bug.
+//! The lock: every rule, and runs under faults.
 
 mod card;
 mod picture;
@@ -380,11 +380,6 @@ fn with_every_rule_in_place_nothing_is_found_and_the_lock_can_be_taken() {
         room.ask(C1, Op::TryLock {}).run(150);
         assert!(holds(&room, C1), "seed {seed}");
     }
-}
-
-#[test]
-fn every_bug_is_found_by_the_invariant_that_the_catalogue_names() {
-    Room::finds_every_bug(|| Plan::of(&[3, 2, 1]), 3_000, &ops(), &ROLES);
 }
 
 #[test]

@@ -1,10 +1,9 @@
-//! Election on a ring: every rule, every invariant with its bug, and its message counts.
+//! Election on a ring: every rule, runs under faults, and its message counts.
 
 mod card;
 mod picture;
 
-use netsplit_common::Entry;
-use netsplit_coordination::ring_election::{Bug, Config, Line, Op, Order, Ret, RingElection, Timer};
+use netsplit_coordination::ring_election::{Config, Line, Op, Order, Ret, RingElection, Timer};
 use netsplit_lab::{Lab, Plan, refused, rules, violations};
 use netsplit_sim::{Input, Latency, Link, NodeId, Span};
 
@@ -207,14 +206,6 @@ fn with_every_rule_in_place_nothing_is_found_and_the_highest_leads() {
         let ring = Ring::faulty(Plan::of(&[4]), seed, &ops(), &ROLES);
         assert_eq!((ring.violation(), agreed(&ring)), (None, Some(4)), "seed {seed}");
     }
-}
-
-#[test]
-fn the_bug_is_found_by_the_invariant_that_the_catalogue_names() {
-    let about = &RingElection::ABOUT.bugs[Bug::NotSwallowed as usize];
-    let plan = || Plan::of(&[4]).bug(Bug::NotSwallowed as usize);
-    let found = (0..20).find_map(|seed| Ring::faulty(plan(), seed, &ops(), &ROLES).violated());
-    assert_eq!(found, Some(about.breaks));
 }
 
 #[test]

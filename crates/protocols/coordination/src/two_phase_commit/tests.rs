@@ -1,4 +1,4 @@
-//! Two-phase commit: every rule, every invariant with its bug, and the numbers of the book.
+//! Two-phase commit: every rule, runs under faults, and the numbers of the book.
 
 mod card;
 
@@ -225,9 +225,12 @@ fn with_every_rule_in_place_nothing_is_found_and_nobody_stays_in_doubt() {
     }
 }
 
+/// The gallery shows every bug of every protocol. This test is about `Lab::faulty`: a right protocol's survival means little
+/// unless those faults can reveal a bug.
 #[test]
-fn every_bug_is_found_by_the_invariant_that_the_catalogue_names() {
-    Site::finds_every_bug(busy, 2_000, &ops(), &ROLES);
+fn generated_faults_reveal_a_bug_that_needs_a_crash() {
+    let finds = |seed| Site::faulty(busy().bug(Bug::VoteNotForced as usize), seed, &ops(), &ROLES).violated().is_some();
+    assert!((0..2_000).any(finds));
 }
 
 #[test]

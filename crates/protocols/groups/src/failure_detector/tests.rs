@@ -1,5 +1,4 @@
-//! Failure detection: every rule, completeness and accuracy where they can be had, crashes everywhere, and every bug
-//! caught by its invariant.
+//! Failure detection: every rule, completeness and accuracy where they can be had, and crashes everywhere.
 
 mod card;
 mod picture;
@@ -207,11 +206,6 @@ fn with_every_rule_in_place_nothing_is_found_and_all_trust_each_other_in_the_end
         assert_eq!(detectors.violation(), None, "seed {seed}");
         assert_eq!(detectors.figures()[..2], [0, 0], "seed {seed}");
     }
-}
-
-#[test]
-fn every_bug_is_found_by_the_invariant_that_the_catalogue_names() {
-    Lab::finds_every_bug(|| plan(4), 400, &[(0, Op::Suspects {})], &[]);
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Gossip: every rule, the known numbers of push and pull, crashes everywhere, and every bug caught by its invariant.
+//! Gossip: every rule, the known numbers of push and pull, and crashes everywhere.
 
 mod card;
 
@@ -213,11 +213,6 @@ fn with_every_rule_in_place_nothing_is_found_and_all_hear_everything() {
         let known: Vec<_> = nodes.world().ids().map(|node| nodes.view(node).known()).collect();
         assert!(known.iter().all(|each| *each == known[0] && each.contains("the last")), "seed {seed}");
     }
-}
-
-#[test]
-fn every_bug_is_found_by_the_invariant_that_the_catalogue_names() {
-    Lab::finds_every_bug(|| plan(12), 200, &rumours(), &[]);
 }
 
 #[test]

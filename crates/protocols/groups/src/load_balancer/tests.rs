@@ -1,4 +1,4 @@
-//! The load balancer: every rule, every policy, and every invariant with its bug.
+//! The load balancer: every rule, every policy, and runs under faults.
 
 mod card;
 mod picture;
@@ -342,11 +342,6 @@ fn with_every_rule_in_place_nothing_is_found_and_requests_are_served_again() {
         ask(&mut room, 1).run(200);
         assert_eq!((room.violation(), room.last_reply()), (None, Some(Ret::Ok)), "seed {seed}");
     }
-}
-
-#[test]
-fn every_bug_is_found_by_the_invariant_that_the_catalogue_names() {
-    Room::finds_every_bug(busy, 1_000, &[(CLIENT, Op::Request {})], &ROLES);
 }
 
 #[test]

@@ -1,10 +1,8 @@
-//! Membership: every rule, the e/(e-1) periods of the first detection, crashes everywhere, and every bug caught by its
-//! invariant.
+//! Membership: every rule, the e/(e-1) periods of the first detection, and crashes everywhere.
 
 mod card;
 mod picture;
 
-use netsplit_common::Entry;
 use netsplit_groups::membership::{Config, Line, Membership, Op, Order, Record, Refusal, Ret, Status, Timer};
 use netsplit_lab::{Lab, Plan, constant, n, refused, rules, violations};
 use netsplit_sample::sample;
@@ -249,11 +247,11 @@ fn a_crash_at_any_event_and_a_restart_end_in_one_view() {
 }
 
 /// A run with faults drawn from a seed, in which nodes join and leave; n7 has not the key.
-fn faulty(seed: u64, bug: Option<usize>) -> Group {
+fn faulty(seed: u64) -> Group {
     let asked = |node: u16| [(node, join(1 + (node + 3) % 7)), (node, join(1)), (node, Op::Leave {})];
     let ops: Vec<_> = (0..7).flat_map(asked).collect();
     let config = Config { intruders: 1, ..Config::default() };
-    let mut group = Lab::faulty(plan(7).config(config).bug(bug), seed, &ops, &[]);
+    let mut group = Lab::faulty(plan(7).config(config), seed, &ops, &[]);
     group.apply(Intervention::Network(constant(8))).run(4_000);
     group
 }
@@ -261,19 +259,11 @@ fn faulty(seed: u64, bug: Option<usize>) -> Group {
 #[test]
 fn with_every_rule_in_place_nothing_is_found_and_views_converge() {
     for seed in sample(0..300) {
-        let group = faulty(seed, None);
+        let group = faulty(seed);
         assert_eq!(group.violation(), None, "seed {seed}");
         let active: Vec<u16> = (1..=7).filter(|node| group.view(n(*node)).is_active()).collect();
         active.iter().for_each(|node| assert_eq!(members(&group, *node), active, "seed {seed}, n{node}"));
         assert!(!active.contains(&7), "nobody let the intruder in");
-    }
-}
-
-#[test]
-fn every_bug_is_found_by_the_invariant_that_the_catalogue_names() {
-    for (number, bug) in Membership::ABOUT.bugs.iter().enumerate() {
-        let found = (0..300).any(|seed| faulty(seed, Some(number)).violated() == Some(bug.breaks));
-        assert!(found, "{} is not found", bug.name);
     }
 }
 

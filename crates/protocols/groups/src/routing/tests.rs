@@ -1,5 +1,5 @@
-//! Routing: true distances on every topology in both modes, what a cut costs with each of RIP's remedies, restarts and lost
-//! messages in OSPF, and every bug caught by its invariant.
+//! Routing: true distances on every topology in both modes, what a cut costs with each of RIP's remedies, and restarts and
+//! lost messages in OSPF.
 
 mod card;
 
@@ -317,20 +317,9 @@ fn with_every_rule_in_place_nothing_is_found_and_all_distances_become_true() {
 }
 
 #[test]
-fn every_bug_is_found_by_the_invariant_that_the_catalogue_names() {
-    let vector = ["longer-ignored", "no-infinity", "ttl-kept"];
-    let state = ["sequence-ignored", "sequence-restarts"];
+fn the_evidence_of_a_wrong_route_has_both_distances() {
     // Sooner than the usual settings would judge.
     let quick = Config { infinity: 6, ttl: 4, split_horizon: SplitHorizon::Off, ..Config::default() };
-    Lab::finds_every_bug_but(&[&state[..], &["longer-ignored"]].concat(), || six(&quick), 200, &sends(), &[]);
-    Lab::finds_every_bug_but(
-        &[&vector[..], &["sequence-restarts"]].concat(),
-        || six(&link_state()),
-        200,
-        &sends(),
-        &[],
-    );
-
     let verdict = |told: &str| ("shortest-paths", vec![format!("n3 believes that n1 is {told}")]);
     let poisoned = Config { split_horizon: SplitHorizon::PoisonedReverse, ..quick };
     let mut lab = plan(&poisoned, &Topology::Line, 4).bug(Bug::LongerIgnored as usize).start();

@@ -1,8 +1,7 @@
-//! The registers: every rule, and every invariant with its bug.
+//! The registers: every rule, and runs under faults.
 
 mod card;
 
-use netsplit_common::Entry;
 use netsplit_lab::{Lab, Plan, refused, rules, violations};
 use netsplit_sample::sample;
 use netsplit_sim::{Intervention, Latency, Link, NodeId, OpId, Span};
@@ -341,18 +340,6 @@ fn with_every_rule_in_place_nothing_is_found_and_all_ends() {
         assert_eq!(room.violation(), None, "seed {seed}");
         room.ask(C1, put("last")).run(300).ask(C2, get()).run(300);
         assert_eq!(room.last_reply(), value("last"), "seed {seed}");
-    }
-}
-
-/// A tag is used twice only if a writer crashes with its write at a minority that its next query misses: such seeds are
-/// too rare for a test of this length, and `a_tag_used_twice_is_noticed` makes it happen.
-#[test]
-fn every_other_bug_is_found_by_the_invariant_that_the_catalogue_names() {
-    for bug in [Bug::NoWriteBack, Bug::NoQueryBeforeWrite, Bug::MinorityQuorum, Bug::WaitsForAll] {
-        let about = &Abd::ABOUT.bugs[bug as usize];
-        let found = (0..3_000)
-            .any(|seed| Room::faulty(plan().bug(bug as usize), seed, &ops(), &ROLES).violated() == Some(about.breaks));
-        assert!(found, "{} is not found", about.name);
     }
 }
 

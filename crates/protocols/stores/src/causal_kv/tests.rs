@@ -1,4 +1,4 @@
-//! The causal store: every rule, and every invariant with its bug.
+//! The causal store: every rule, and runs under faults.
 
 mod card;
 
@@ -348,11 +348,6 @@ fn with_every_rule_in_place_nothing_is_found() {
         room.ask(C[0], put("a", "last")).run(500).ask(C[2], get("a")).run(500);
         assert_eq!((room.last_reply(), room.violation()), (value("last"), None), "seed {seed}");
     }
-}
-
-#[test]
-fn every_bug_is_found_by_the_invariant_that_the_catalogue_names() {
-    Room::finds_every_bug(plan, 2_000, &ops(), &ROLES);
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! The replicated data types: every rule, every law of their algebra, and every invariant with its bug.
+//! The replicated data types: every rule, every law of their algebra, and runs under faults.
 
 mod card;
 
@@ -383,11 +383,6 @@ fn with_every_rule_in_place_nothing_is_found_and_all_are_alike() {
         assert_eq!(room.violation(), None, "seed {seed}");
         assert!(all_alike(&room), "seed {seed}");
     }
-}
-
-#[test]
-fn every_bug_is_found_by_the_invariant_that_the_catalogue_names() {
-    Room::finds_every_bug(plan, 2_000, &ops(), &["replica"]);
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! The quorum store: every rule, and every invariant with its bug.
+//! The quorum store: every rule, and runs under faults.
 
 mod card;
 
@@ -571,12 +571,6 @@ fn at_one_nothing_is_promised_but_that_copies_become_the_same() {
         stale += room.figures()[0];
     }
     assert!(stale > 0, "and reads are stale");
-}
-
-#[test]
-fn every_bug_is_found_by_the_invariant_that_the_catalogue_names() {
-    let rare = ["forgets-refusals"]; // it takes the strong mode, and has a test above
-    Room::finds_every_bug_but(&rare, plan, 2_000, &ops(), &ROLES);
 }
 
 #[test]

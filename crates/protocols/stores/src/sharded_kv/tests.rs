@@ -1,4 +1,4 @@
-//! The sharded store: every rule, and every invariant with its bug.
+//! The sharded store: every rule, and runs under faults.
 
 mod card;
 mod picture;
@@ -609,12 +609,6 @@ fn with_every_rule_in_place_nothing_is_found() {
         room.ask(C1, put("x", "last")).run(1_500).ask(C2, get("x")).run(1_500);
         assert_eq!((room.last_reply(), room.violation()), (value("last"), None), "seed {seed}");
     }
-}
-
-#[test]
-fn every_bug_is_found_by_the_invariant_that_the_catalogue_names() {
-    let rare = ["counts-changes", "new-primary-wins"]; // each has a test above
-    Room::finds_every_bug_but(&rare, plan, 2_000, &ops(), &ROLES);
 }
 
 #[test]

@@ -505,18 +505,6 @@ fn with_every_rule_in_place_nothing_is_found_and_whoever_asks_is_answered() {
 }
 
 #[test]
-fn every_bug_is_found_by_the_invariant_that_the_catalogue_names() {
-    for bug in [Bug::PolicyFromStaleReplica, Bug::PositionNotDurable, Bug::GapNotNoticed] {
-        let about = &DeviceCoordinator::ABOUT.bugs[bug as usize];
-        let found = (0..500).any(|seed| {
-            let plan = over(Consensus::Raft).bug(bug as usize);
-            Home::faulty(plan, seed, &ops(), &ROLES).violated() == Some(about.breaks)
-        });
-        assert!(found, "{} is not found", about.name);
-    }
-}
-
-#[test]
 fn settings_that_cannot_work_are_refused_by_name() {
     let refused = |config: Config, parts: Vec<usize>| {
         DeviceCoordinator::processes(&config, Bugs::NONE, &Cast { parts }).err().map(|why| why.setting)

@@ -1,5 +1,4 @@
-//! Generated faults: with all rules in place nothing is ever found, and every bug is found by the invariant that the
-//! catalogue names. (The command line's sweeps do the same at length.)
+//! Generated faults: with all rules in place nothing is ever found. (The command line's sweeps do the same at length.)
 
 use crate::raft::tests::cluster::{Cluster, Plan, complete};
 use crate::raft::tests::lone::{end, n, put};
@@ -92,24 +91,11 @@ fn with_sessions_that_expire_nothing_is_found_either() {
     }
 }
 
+/// The gallery shows every bug. This test is about `faulty_with`: the tests above mean little unless its faults can reveal one.
 #[test]
-fn every_bug_is_found_by_the_invariant_that_the_catalogue_names() {
-    for bug in [Bug::VoteNotDurable, Bug::CommitOlderTerms, Bug::NoUpToDateCheck, Bug::NoConflictTruncation] {
-        let about = &Raft::ABOUT.bugs[bug as usize];
-        is_found(bug, &Config::default(), about.breaks);
-    }
-    is_found(Bug::DoubleApply, &complete(), "exactly-once");
-    is_found(Bug::ExpiredRunsAgain, &Config { session_limit: 1, ..complete() }, "exactly-once");
-    // CheckQuorum hides it mostly: a leader that is cut off soon leads no longer.
-    let patient = Config { check_quorum: false, pre_vote: false, ..complete() };
-    is_found(Bug::StaleRead, &patient, "fresh-reads");
-}
-
-fn is_found(bug: Bug, config: &Config, breaks: &str) {
-    let violation = |seed| faulty_with(config.clone(), seed, Some(bug)).violation().cloned();
-    let found = (0..2_000).find_map(|seed| violation(seed).map(|violation| (seed, violation)));
-    let (seed, violation) = found.unwrap_or_else(|| panic!("{bug:?} is not found"));
-    assert_eq!(violation.invariant, breaks, "{bug:?} at seed {seed}: {violation:?}");
+fn these_faults_reveal_a_bug() {
+    let violation = |seed| faulty_with(Config::default(), seed, Some(Bug::NoUpToDateCheck)).violation().cloned();
+    assert_eq!((0..2_000).find_map(violation).map(|it| it.invariant), Some("leader-completeness"));
 }
 
 #[test]

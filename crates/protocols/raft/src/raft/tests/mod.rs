@@ -2,7 +2,7 @@
 //! the logs of Figure 7 and the schedule of Figure 8 (figure7.rs, figure8.rs), how followers are brought up to date
 //! (progress.rs), crashes at every event (crash.rs), clients (client.rs), what it costs (cost.rs), how long there is no
 //! leader (Figure 16, figure16.rs), what the thesis adds (pre_vote.rs, check_quorum.rs, transfer.rs, snapshots.rs,
-//! membership.rs, sessions.rs, reads.rs, leases.rs), and generated faults with every bug in turn (faults.rs).
+//! membership.rs, sessions.rs, reads.rs, leases.rs), and generated faults (faults.rs).
 
 mod card;
 mod check_quorum;
