@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { COMMAND, netsplit } from "./command.mjs";
 import { codeOf, setCode } from "./editor.mjs";
-import { DIST, LONG, ROOT, becomes, lab, openLabs, stands } from "./lab.mjs";
+import { DIST, ROOT, becomes, lab, openLabs, sample, stands } from "./lab.mjs";
 
 const { open } = lab();
 // The interpreter plays the same run, and need not compile QuickJS first.
@@ -31,28 +31,17 @@ test("a run of JavaScript keeps its hash as a saved run, a scenario file and a l
   assert.deepEqual(errors, []);
 });
 
-function checkLabLinks(release) {
-  const rows = text("labs.tsv", release).split("\n").map((line) => line.split("\t"));
-  assert.equal(rows.length, 10);
-  for (const [name, hash, status, link] of rows) {
+/** The releases with links to the site's ten labs, oldest first. */
+const WITH_LABS = ["a5d4e88", "d882ccc5", "cc23103b", "04eb2862", "f0f58da2", "620726b2", "6d28bc5a", "0e7db48c"];
+const labRows = (release) => text("labs.tsv", release).split("\n");
+
+test("the links of the site's labs keep their hashes and verdicts", () => {
+  for (const row of new Set(sample(WITH_LABS).flatMap(labRows))) {
+    const [name, hash, status, link] = row.split("\t");
     const verdict = status === "0" ? "all holds" : "fails";
-    assert.match(netsplit("run", link, "--quiet"), new RegExp(`^hash ${hash} [^]*verdict: ${verdict}`), name);
+    assert.match(netsplit("run", link, "--quiet"), new RegExp(`^hash ${hash} [^]*verdict: ${verdict}`), `${name} ${hash}`);
   }
-}
-
-test("the links of the site's ten labs of a5d4e88 keep their hashes and verdicts", () => checkLabLinks("a5d4e88"));
-
-test("the links of the site's ten labs of d882ccc5 keep their hashes and verdicts", LONG, () => checkLabLinks("d882ccc5"));
-
-test("the links of the site's ten labs of cc23103b keep their hashes and verdicts", LONG, () => checkLabLinks("cc23103b"));
-
-test("the links of the site's ten labs of 04eb2862 keep their hashes and verdicts", LONG, () => checkLabLinks("04eb2862"));
-
-test("the links of the site's ten labs of f0f58da2 keep their hashes and verdicts", LONG, () => checkLabLinks("f0f58da2"));
-
-test("the links of the site's ten labs of 620726b2 keep their hashes and verdicts", LONG, () => checkLabLinks("620726b2"));
-
-test("the links of the site's ten labs of 6d28bc5a keep their hashes and verdicts", LONG, () => checkLabLinks("6d28bc5a"));
+});
 
 test("the chapters of 620726b2 open in a course, and by their addresses", async () => {
   assert.equal(netsplit("course", path("course.toml", "620726b2")).match(/^chapter\/[a-z-]+: opens$/gm).length, 11);
@@ -154,6 +143,13 @@ test("a link that carries a comparison opens it, with the branch that it names",
 test("a run with a kill within a handler and with power cuts keeps its hash as a scenario file and a link", () => {
   for (const stored of [path("kills.toml", "cc23103b"), text("kills.link", "cc23103b")]) {
     assert.match(netsplit("run", stored), /before it wrote count[^]*count is gone[^]*count is empty[^]*hash b4ee9d19f53e9297 /);
+  }
+});
+
+// The node answers with what its two files held when it started, so the hash covers them.
+test("a run with a kill after a file was emptied keeps its hash as a scenario file and a link", () => {
+  for (const stored of [path("emptied.toml", "0e7db48c"), text("emptied.link", "0e7db48c")]) {
+    assert.match(netsplit("run", stored), /after it emptied second, before it wrote second[^]*hash 1448a20ec42edae0 /);
   }
 });
 

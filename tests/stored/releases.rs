@@ -3,6 +3,7 @@
 mod encodings;
 mod hashes;
 mod release_04eb2862;
+mod release_0e7db48c;
 mod release_3d5d598;
 mod release_620726b2;
 mod release_6d28bc5a;
@@ -11,13 +12,3 @@ mod release_cc23103b;
 mod release_d882ccc5;
 mod release_f0f58da2;
 mod scripts;
-
-#[test]
-fn the_links_of_98cb9a3_open() {
-    hashes::check("98cb9a3");
-}
-
-#[test]
-fn the_links_of_e8a9767_keep_their_hashes() {
-    hashes::check("e8a9767");
-}

@@ -1,11 +1,13 @@
-//! Holds the links of a release to their hashes.
+//! Holds the links of every release's gallery to their hashes.
+//!
+//! Most rows are the same in many releases. Each is played once, for the latest release that has it. That is the strictest
+//! check, because the fewest corrections apply to it.
 
 use netsplit_run::{Progress, Verdict, link, open_link};
 use std::collections::BTreeSet;
 
-/// The releases with the links of their galleries, oldest first. A test must [`check`] each, because a quick run leaves
-/// rows to later releases.
-const RELEASES: [(&str, &str); 10] = [
+/// The releases with the links of their galleries, oldest first.
+const RELEASES: [(&str, &str); 11] = [
     ("98cb9a3", include_str!("../release_98cb9a3/links.tsv")),
     ("e8a9767", include_str!("../release_e8a9767/links.tsv")),
     ("3d5d598", include_str!("../release_3d5d598/links.tsv")),
@@ -16,6 +18,7 @@ const RELEASES: [(&str, &str); 10] = [
     ("f0f58da2", include_str!("../release_f0f58da2/links.tsv")),
     ("620726b2", include_str!("../release_620726b2/links.tsv")),
     ("6d28bc5a", include_str!("../release_6d28bc5a/links.tsv")),
+    ("0e7db48c", include_str!("../release_0e7db48c/links.tsv")),
 ];
 
 /// Many protocols behave differently from this release, so its hashes are not compared.
@@ -31,47 +34,53 @@ const CORRECTIONS: &[(&str, &str, &str)] = &[
     ("3d5d598", "chord", "a lookup that was passed to a crashed node was refused"),
 ];
 
-/// The manual must name each correction. A link holds the hash at its cursor. The table holds the hash at the end of the run,
-/// as `netsplit run` prints it.
-pub fn check(release: &str) {
-    let corrected: Vec<_> = CORRECTIONS.iter().filter(|(last, ..)| age(last) >= age(release)).collect();
+#[test]
+fn the_links_of_the_latest_release_keep_their_hashes() {
+    let [.., (release, table)] = RELEASES;
+    for row in table.lines() {
+        check(release, row);
+    }
+}
+
+#[test]
+fn the_links_that_only_earlier_releases_have_keep_their_hashes() {
+    let [earlier @ .., (_, latest)] = RELEASES;
+    let mut played = BTreeSet::from_iter(latest.lines());
+    for (release, table) in earlier.into_iter().rev() {
+        for row in table.lines() {
+            if played.insert(row) {
+                check(release, row);
+            }
+        }
+    }
+}
+
+#[test]
+fn the_manual_names_each_correction() {
     let page =
         std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/upgrading.md")).expect("the page");
-    for (_, protocol, reason) in &corrected {
+    for (_, protocol, reason) in CORRECTIONS {
         assert!(page.contains(&format!("| `{protocol}` | {reason} |")), "docs/upgrading.md lacks {protocol}");
     }
-    let (_, table) = RELEASES[age(release)];
-    let played_elsewhere = rows_left_to_later_releases(release);
-    for line in table.lines() {
-        let columns: Vec<&str> = line.split('\t').collect();
-        let [name, hash, _exit_status, text] = columns[..] else { panic!("four columns: {line}") };
-        let link = link::decode(text).unwrap_or_else(|error| panic!("{name}: {error}"));
-        if played_elsewhere.contains(line) {
-            continue;
-        }
-        let mut opened = open_link(&link).unwrap_or_else(|error| panic!("{name}: {error}"));
-        if release == FIRST || corrected.iter().any(|(_, protocol, _)| *protocol == link.scenario.protocol) {
-            continue;
-        }
-        assert_eq!(opened.verdict, Verdict::Verified, "{name}");
-        let until = link.scenario.until.max(link.cursor.time);
-        while opened.session.advance(until, u32::MAX) == Progress::Violated {}
-        assert_eq!(format!("{:016x}", opened.session.hash()), hash, "{name}");
+}
+
+/// A link holds the hash at its cursor. The row holds the hash at the end of the run, as `netsplit run` prints it.
+fn check(release: &str, row: &str) {
+    let columns: Vec<&str> = row.split('\t').collect();
+    let [name, hash, _exit_status, text] = columns[..] else { panic!("four columns: {row}") };
+    let link = link::decode(text).unwrap_or_else(|error| panic!("{name} of {release}: {error}"));
+    let mut opened = open_link(&link).unwrap_or_else(|error| panic!("{name} of {release}: {error}"));
+    let is_corrected =
+        CORRECTIONS.iter().any(|(last, protocol, _)| age(last) >= age(release) && *protocol == link.scenario.protocol);
+    if release == FIRST || is_corrected {
+        return;
     }
+    assert_eq!(opened.verdict, Verdict::Verified, "{name} of {release}");
+    let until = link.scenario.until.max(link.cursor.time);
+    while opened.session.advance(until, u32::MAX) == Progress::Violated {}
+    assert_eq!(format!("{:016x}", opened.session.hash()), hash, "{name} of {release}");
 }
 
 fn age(release: &str) -> usize {
     RELEASES.iter().position(|(name, _)| *name == release).expect("a release")
-}
-
-/// A quick run plays a row only for the latest release that has it. That test is the strictest, because the fewest
-/// corrections apply to it.
-fn rows_left_to_later_releases(release: &str) -> BTreeSet<&'static str> {
-    let mut rows = BTreeSet::new();
-    if std::env::var_os("NETSPLIT_SAMPLE").is_some() {
-        for &(_, table) in &RELEASES[age(release) + 1..] {
-            rows.extend(table.lines());
-        }
-    }
-    rows
 }

@@ -5,8 +5,3 @@
 mod by_hand;
 mod lab;
 mod puzzle;
-
-#[test]
-fn its_links_keep_their_hashes() {
-    crate::hashes::check("04eb2862");
-}

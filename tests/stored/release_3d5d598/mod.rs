@@ -3,8 +3,3 @@
 mod course;
 mod lesson;
 mod saved_run;
-
-#[test]
-fn its_links_keep_their_hashes() {
-    crate::hashes::check("3d5d598");
-}

@@ -5,11 +5,6 @@
 mod notes;
 
 #[test]
-fn its_links_keep_their_hashes() {
-    crate::hashes::check("620726b2");
-}
-
-#[test]
 fn its_labs_keep_their_levels() {
     crate::release_cc23103b::lab::check_levels(include_str!("labs.tsv"), 5);
 }

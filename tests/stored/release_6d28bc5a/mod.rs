@@ -6,11 +6,6 @@
 mod formats;
 
 #[test]
-fn its_links_keep_their_hashes() {
-    crate::hashes::check("6d28bc5a");
-}
-
-#[test]
 fn its_labs_keep_their_levels() {
     crate::release_cc23103b::lab::check_levels(include_str!("labs.tsv"), 5);
 }

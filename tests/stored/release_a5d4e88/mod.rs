@@ -3,8 +3,3 @@
 //! JavaScript runs only with a built site, so `tests/e2e/stored.spec.mjs` tests the other files of this folder.
 
 mod lab;
-
-#[test]
-fn its_links_keep_their_hashes() {
-    crate::hashes::check("a5d4e88");
-}

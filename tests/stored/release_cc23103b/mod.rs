@@ -3,8 +3,3 @@
 //! `tests/e2e/stored.spec.mjs` tests what needs the site's runtime of JavaScript.
 
 pub mod lab;
-
-#[test]
-fn its_links_keep_their_hashes() {
-    crate::hashes::check("cc23103b");
-}

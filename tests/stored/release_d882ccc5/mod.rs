@@ -4,8 +4,3 @@
 
 mod comparison;
 pub mod lab;
-
-#[test]
-fn its_links_keep_their_hashes() {
-    crate::hashes::check("d882ccc5");
-}

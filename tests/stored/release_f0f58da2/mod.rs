@@ -5,8 +5,3 @@
 mod lab;
 mod notes;
 mod starts;
-
-#[test]
-fn its_links_keep_their_hashes() {
-    crate::hashes::check("f0f58da2");
-}

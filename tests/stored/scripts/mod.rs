@@ -4,6 +4,7 @@
 use netsplit_protocols::script::systems::SYSTEMS;
 use netsplit_run::link::{decode, encode};
 use netsplit_run::{Cursor, Link, Scenario, View, catalogue, gallery};
+use netsplit_script::Changed;
 use netsplit_sim::digest::digest;
 use netsplit_teaching::changed_rule::original;
 
@@ -27,11 +28,16 @@ fn digest_of(link: &Link) -> String {
 }
 
 #[test]
-fn every_text_that_a_link_may_name_is_still_there() {
+fn every_text_that_a_link_may_name_is_still_there_and_its_checks_are_known() {
     for row in ROWS.lines() {
         let [name, script, link] = Vec::from_iter(row.split('\t'))[..] else { panic!("three columns: {row}") };
         let link = decode(link).unwrap_or_else(|error| panic!("add the earlier text of {name} to link/v4.rs: {error}"));
         assert_eq!(digest_of(&link), script, "{name}");
+
+        // The row's edit is a comment. If its checks counted as edited, no change of its rules could be searched.
+        let today = original(&link.scenario).expect(name);
+        let changed = Changed::between(today.script().unwrap(), link.scenario.script().unwrap());
+        assert_ne!(changed, Changed::Checks, "add the earlier appendix of {name} to `RELEASED` in appendix/mod.rs");
     }
 }
 

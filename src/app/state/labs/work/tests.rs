@@ -137,17 +137,27 @@ fn a_deletion_takes_only_what_it_names() {
     assert_eq!(site("b").recall(EXERCISE), Some(drafts(&["latest", "older"])));
 }
 
-/// A file of the release 6d28bc5a, after a teacher's course was used at this address.
-fn released(name: &str) -> (String, Site) {
-    let path = format!("{}/../tests/stored/release_6d28bc5a/{name}", env!("CARGO_MANIFEST_DIR"));
-    (std::fs::read_to_string(path).unwrap(), Site::at("http://127.0.0.1:42011/autumn/", false))
+fn released(release: &str, name: &str) -> String {
+    let path = format!("{}/../tests/stored/release_{release}/{name}", env!("CARGO_MANIFEST_DIR"));
+    std::fs::read_to_string(path).unwrap()
 }
 
-/// The site shows all of that release's work, and the one beside it only the work on what comes with Netsplit.
+fn saved_work_of(release: &str) -> Work {
+    Work::read(&released(release, "netsplit-work.json")).unwrap()
+}
+
+/// Fills the browser's storage as a release has left it.
+fn restore_storage_of(release: &str) {
+    for (key, value) in serde_json::from_str::<Entries>(&released(release, "storage.json")).unwrap() {
+        browser::remember(key.strip_prefix("netsplit.").unwrap(), &value);
+    }
+}
+
+/// The site shows all work of 6d28bc5a, and the one beside it only the work on what comes with Netsplit.
 fn assert_has_released_work(site: &Site) {
     let words = |value: &str| BTreeSet::from_iter(value.split(' ').map(str::to_owned));
     let shown = Work::of(site).entries;
-    for (key, value) in Work::read(&released("netsplit-work.json").0).unwrap().entries {
+    for (key, value) in saved_work_of("6d28bc5a").entries {
         assert_eq!(words(&shown[&key]), words(&value), "{key}");
     }
     let shared = Amounts { code: 1, levels: 0, finished: 2, answers: 2, has_place: false };
@@ -156,10 +166,9 @@ fn assert_has_released_work(site: &Site) {
 
 #[test]
 fn the_storage_of_6d28bc5a_stays_with_its_site() {
-    let (text, site) = released("storage.json");
-    for (key, value) in serde_json::from_str::<Entries>(&text).unwrap() {
-        browser::remember(key.strip_prefix("netsplit.").unwrap(), &value);
-    }
+    restore_storage_of("6d28bc5a");
+    // The storage names this address, at which a teacher's course was used.
+    let site = Site::at("http://127.0.0.1:42011/autumn/", false);
     assert_has_released_work(&site);
     carry(&site, &site);
     assert_has_released_work(&site);
@@ -168,7 +177,33 @@ fn the_storage_of_6d28bc5a_stays_with_its_site() {
 
 #[test]
 fn the_saved_work_of_6d28bc5a_goes_to_the_site_that_loads_it() {
-    let loaded = Work::read(&released("netsplit-work.json").0).unwrap().add_to(&site("a"));
+    let loaded = saved_work_of("6d28bc5a").add_to(&site("a"));
     assert_eq!(loaded.amounts, Amounts { code: 3, levels: 2, finished: 3, answers: 3, has_place: false });
     assert_has_released_work(&site("a"));
+}
+
+/// With 0e7db48c, the same course was used on two sites of a host. Its exercise was passed only on `/autumn/`, which saved the
+/// file. One of Netsplit's scripts was edited, too.
+fn assert_each_site_has_its_work(autumn: &Site) {
+    for (site, comment, levels) in
+        [(autumn, "// Typed in autumn.", 2), (&autumn.beside("/spring/"), "// Typed in spring.", 0)]
+    {
+        let drafts: Vec<Draft> = serde_json::from_str(&site.recall(EXERCISE).unwrap()).unwrap();
+        assert_eq!(drafts[0].text.lines().next(), Some(comment));
+        assert_eq!(site.recall("course").as_deref(), Some("course.toml"));
+        assert_eq!(Amounts::on(site), Amounts { code: 2, levels, has_place: true, ..Amounts::default() });
+    }
+    assert_eq!(Amounts::on(&autumn.beside("/winter/")), Amounts { code: 1, ..Amounts::default() });
+}
+
+#[test]
+fn the_storage_of_0e7db48c_keeps_two_sites_apart() {
+    restore_storage_of("0e7db48c");
+    assert_each_site_has_its_work(&site("autumn"));
+}
+
+#[test]
+fn the_saved_work_of_0e7db48c_brings_the_work_of_both_sites_to_another_host() {
+    assert!(saved_work_of("0e7db48c").add_to(&site("a")).has_others);
+    assert_each_site_has_its_work(&site("a"));
 }
