@@ -12,7 +12,8 @@ import { brokenRules, storyOf } from "./stories/rules.mjs";
 const { protocols } = JSON.parse(netsplit("list", "--json"));
 const GALLERY = protocols.flatMap(({ scenarios }) => scenarios.map(({ name }) => name));
 const MUTANTS = text(ROOT, "tools/xtask/mutants/counted.tsv").trim().split("\n");
-const WITH_STORY = ["raft/figure-8-rule-off", "abd/no-write-back", "primary-backup/replica-lag"];
+const FOLDS_A_SENDER = "multi-paxos/preempted-goes-on";
+const WITH_STORY = ["raft/figure-8-rule-off", "abd/no-write-back", "primary-backup/replica-lag", FOLDS_A_SENDER];
 const FORGETS_VOTE = "raft-log, disk voted_for";
 
 /** A failing run for a row of counted.tsv. The row has a link if the failure is hard to find. */
@@ -79,4 +80,6 @@ test("each rule refuses a doctored story", () => {
   refuses(link, /rule 6: an event has its number[^]*does not name the step/, reword("of #12"));
   refuses(link, /rule 6: there is no step 99/, reword("of step 99"));
   refuses(link, /rule 6: there is no vote of step 1/, reword("of step 1"));
+  refuses(FOLDS_A_SENDER, /rule 6: .* does not name the node/, (steps) => steps.forEach((step) => (step.text = step.text.replace(/ from \w+\)/, " from nobody)"))));
+  refuses(FOLDS_A_SENDER, /rule 6: .* does not name the step/, (steps) => steps.forEach((step) => (step.folded = false)));
 });

@@ -148,7 +148,7 @@ function onlyShows(code, source) {
   return definition !== null && onlyShows(definition.slice(1).join(""), source.replace(definition[0], ""));
 }
 
-/** 6. Every event that a sentence refers to is named by its step. */
+/** 6. Every event that a sentence refers to is named by its step. A step in view cannot name a folded one, so it names the sending node. */
 function* eventsAreNamedByStep({ steps, settings, contradiction, cause, decisive, trigger }, run) {
   const { requests } = run;
   for (const sentence of [settings, contradiction, cause, decisive, trigger, ...steps.map((it) => it.text)].filter(Boolean)) {
@@ -172,8 +172,13 @@ function* eventsAreNamedByStep({ steps, settings, contradiction, cause, decisive
     const event = run.events[step.event];
     const names = (what, other) => withoutContents(step.text).split(`${what} of step `).some((rest) => parseInt(rest) === other.number);
     const message = run.received(event);
-    if (message && !run.isTestClient(message.from) && !makers(steps, run, message.release).some((it) => names(message.type, it))) {
-      yield `step ${step.number} does not name the step that sent ${message.type}`;
+    if (message && !run.isTestClient(message.from)) {
+      const senders = makers(steps, run, message.release);
+      const namesStep = senders.some((it) => names(message.type, it));
+      const namesNode = withoutContents(step.text).split(`${message.type} from `).slice(1).some((rest) => rest.match(/^[\w-]+/)?.[0] === message.from);
+      const mayBeFolded = !step.folded && senders.some((it) => it.folded);
+      if (!namesStep && !mayBeFolded) yield `step ${step.number} does not name the step that sent ${message.type}`;
+      else if (!namesStep && !namesNode) yield `step ${step.number} does not name the node that sent ${message.type}`;
     }
     for (const { invoked, asked, answers } of requests) {
       const asking = steps.find((it) => it.event === asked?.event);

@@ -224,10 +224,15 @@ impl Teller<'_> {
         let odd = oddity(record, event, &|earlier| self.cite(earlier).map(|it| told!("step {it}", "第 {it} 步")));
         let Some((sender, number)) = message.sender.and_then(|it| Some((it, self.cite(it)?))) else {
             let what = message_text(record, message);
+            let is_sender_folded = message.sender.is_some_and(|it| outline.number(it).is_some());
             return match &self.wording.sentence {
-                Some(own) if message.sender.is_some_and(|it| outline.number(it).is_some()) => {
-                    told!([own, odd], "{own}{odd}", "{own}{odd}")
-                }
+                // Without the message, the node would seem to act by itself.
+                Some(own) if is_sender_folded && in_full => told!(
+                    [own, what, odd],
+                    "{own} (on the {what} from {from}){odd}",
+                    "{own}（收到 {from} 的 {what}）{odd}"
+                ),
+                Some(own) if is_sender_folded => told!([own, odd], "{own}{odd}", "{own}{odd}"),
                 _ => told!([what, odd], "{node} gets {what} from {from}{odd}", "{node} 收到 {from} 的 {what}{odd}"),
             };
         };
