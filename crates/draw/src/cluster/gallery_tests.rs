@@ -1,7 +1,8 @@
-//! Lays out every scenario of the gallery at its key moment, and every step of every lesson, on each screen and in both
-//! languages.
+//! Plays every scenario of the gallery once, and lays it out on each screen and in both languages.
+//! A further check of every scenario's drawing belongs in that one test.
 
 use super::cards::Form;
+use super::own_picture_tests::{own_picture_flaws, shown_kind};
 use super::*;
 use crate::Now;
 use crate::fixture::{glance, look};
@@ -19,7 +20,7 @@ use netsplit_teaching::lesson;
 pub(super) const CANVASES: [(f64, f64); 3] = [(840.0, 517.0), (578.0, 400.0), (390.0, 440.0)];
 
 /// What is wrong with the picture of a run at its cursor.
-fn flaws(session: &dyn Session, direction: &Direction) -> Vec<String> {
+pub(super) fn flaws(session: &dyn Session, direction: &Direction) -> Vec<String> {
     let mut found = untrue_values(session);
     for ((width, height), lang) in CANVASES.into_iter().flat_map(|it| [(it, Language::En), (it, Language::Zh)]) {
         let (mut view, mut now) = (ClusterView::new(), Now::default());
@@ -143,49 +144,78 @@ fn untrue_values(session: &dyn Session) -> Vec<String> {
     found
 }
 
-#[test]
-fn every_scenario_shows_its_data_without_overlaps_or_cut_values() {
-    let mut found = Vec::new();
-    for entry in gallery::entries() {
-        let mut session = open_unhashed(entry.scenario().unwrap()).unwrap();
-        go_to_key_moment(&mut *session);
-        found.extend(
-            flaws(&*session, &Direction::default()).into_iter().map(|flaw| format!("{} {flaw}", entry.full_name())),
-        );
-    }
-    assert!(found.is_empty(), "{}", found.join("\n"));
+/// What the checks have met. A check that meets nothing cannot fail.
+#[derive(Default, Debug)]
+struct Seen {
+    tags: usize,
+    pills: usize,
+    partitions: usize,
+    own_kinds: Vec<PictureKind>,
 }
 
 #[test]
-fn no_tag_or_pill_covers_a_node_an_arrow_or_another_beside_a_story_or_on_a_phone() {
-    let (mut tags, mut pills) = (0, 0);
+fn every_scenario_is_laid_out_without_flaws() {
+    let (mut found, mut seen) = (Vec::new(), Seen::default());
     for entry in gallery::entries() {
         let mut session = open_unhashed(entry.scenario().unwrap()).unwrap();
-        go_to_key_moment(&mut *session);
-        let mut now = look(&*session);
-        now.wrong = now.nodes().iter().take(2).map(|it| (it.id, "conflict".to_owned())).collect();
-        for kind in [PictureKind::Cards].into_iter().chain(picture::own_kind(&*session)) {
-            for (width, height) in [(390.0, 195.0), (390.0, 720.0), (1400.0, 700.0)] {
-                let mut view = ClusterView::new();
-                view.show(kind);
-                view.layout(width, height, &*session);
-                view.frame(&Glance { calm: true, ..glance(&*session, &now, 0.0) });
-                let mut taken: Vec<Rect> = view.shown().filter_map(|node| view.rect(node)).collect();
-                taken.extend(view.scene.iter().flat_map(Scene::arrows));
-                for label in view.tags.iter().flatten().chain(view.pills.pills.iter().map(|pill| &pill.rect)) {
-                    assert!(
-                        !taken.iter().any(|it| it.overlaps(*label)),
-                        "{} {kind:?} {width}x{height}",
-                        entry.full_name()
-                    );
-                    taken.push(*label);
-                }
-                tags += view.tags.iter().flatten().count();
-                pills += view.pills.pills.len();
-            }
+        let session = &mut *session;
+        let mut report = |check: &str, session: &dyn Session, flaws: Vec<String>| {
+            let place = format!("{} at {}", entry.full_name(), session.cursor().time);
+            found.extend(flaws.into_iter().map(|flaw| format!("{place}, {check}: {flaw}")));
+        };
+        let own_kind = shown_kind(session);
+        if let Some(kind) = own_kind {
+            seen.own_kinds.extend(Some(kind).filter(|kind| !seen.own_kinds.contains(kind)));
+            report("own picture", session, own_picture_flaws(session, kind));
+        }
+
+        go_to_key_moment(session);
+        report("cards", session, flaws(session, &Direction::default()));
+        report("tags and pills", session, covering_labels(session, &mut seen));
+
+        if let Some(kind) = own_kind {
+            report("own picture", session, own_picture_flaws(session, kind));
+            let (key, end) = (session.cursor().time, session.scenario().until);
+            session.advance(Time(key.0.midpoint(end.0)), 5_000);
+            report("own picture", session, own_picture_flaws(session, kind));
+        }
+
+        let partitions = session.scenario().timeline.iter().filter(|it| matches!(it.what, Intervention::Partition(_)));
+        if let Some(at) = partitions.map(|it| Time(it.when.at.0 + 1)).min() {
+            session.seek_time(at);
+            let view = picture_at(session, at);
+            report("sides of the partition", session, flaws_of_sides(&view, &mut seen));
         }
     }
-    assert!(tags > 1_000 && pills > 500, "{tags} tags, {pills} pills");
+    assert!(found.is_empty(), "\n{}", found.join("\n"));
+    assert!(seen.tags > 1_000 && seen.pills > 500 && seen.partitions >= 20 && seen.own_kinds.len() == 5, "{seen:?}");
+}
+
+/// Tags and pills that cover a node, an arrow or another one, beside a story or on a phone.
+fn covering_labels(session: &dyn Session, seen: &mut Seen) -> Vec<String> {
+    let mut found = Vec::new();
+    let mut now = look(session);
+    now.wrong = now.nodes().iter().take(2).map(|it| (it.id, "conflict".to_owned())).collect();
+    for kind in [PictureKind::Cards].into_iter().chain(picture::own_kind(session)) {
+        for (width, height) in [(390.0, 195.0), (390.0, 720.0), (1400.0, 700.0)] {
+            let mut view = ClusterView::new();
+            view.show(kind);
+            view.layout(width, height, session);
+            view.frame(&Glance { calm: true, ..glance(session, &now, 0.0) });
+            let mut taken: Vec<Rect> = view.shown().filter_map(|node| view.rect(node)).collect();
+            taken.extend(view.scene.iter().flat_map(Scene::arrows));
+            for label in view.tags.iter().flatten().chain(view.pills.pills.iter().map(|pill| &pill.rect)) {
+                if taken.iter().any(|it| it.overlaps(*label)) {
+                    found
+                        .push(format!("{kind:?} {width}x{height}: the label at {:.0?} covers something", label.middle));
+                }
+                taken.push(*label);
+            }
+            seen.tags += view.tags.iter().flatten().count();
+            seen.pills += view.pills.pills.len();
+        }
+    }
+    found
 }
 
 /// The picture of a scenario of the gallery at a time.
@@ -197,21 +227,18 @@ fn picture_at(session: &mut dyn Session, at: Time) -> ClusterView {
     view
 }
 
-#[test]
-fn the_sides_of_a_planned_partition_sit_together_and_have_captions() {
-    let mut seen = 0;
-    for entry in gallery::entries() {
-        let scenario = entry.scenario().unwrap();
-        let partitions = scenario.timeline.iter().filter(|it| matches!(it.what, Intervention::Partition(_)));
-        let Some(at) = partitions.map(|it| it.when.at).min() else { continue };
-        let view = picture_at(&mut *open_unhashed(scenario).unwrap(), Time(at.0 + 1));
-        if view.topology == Topology::Mesh && view.grounds.is_empty() && !view.partition.is_empty() {
-            assert!(!view.ids().any(|node| view.sides.is_scattered(node)), "{}", entry.full_name());
-            assert!(view.sides.captions.len() + view.sides.tabs.len() > 0, "{}", entry.full_name());
-            seen += 1;
-        }
+/// The sides of a planned partition sit together and have captions.
+fn flaws_of_sides(view: &ClusterView, seen: &mut Seen) -> Vec<String> {
+    if view.topology != Topology::Mesh || !view.grounds.is_empty() || view.partition.is_empty() {
+        return Vec::new();
     }
-    assert!(seen >= 20, "{seen}");
+    seen.partitions += 1;
+    let scattered = view.ids().filter(|node| view.sides.is_scattered(*node));
+    let mut found = Vec::from_iter(scattered.map(|node| format!("{node:?} is apart from its side")));
+    if view.sides.captions.is_empty() && view.sides.tabs.is_empty() {
+        found.push("no side has a caption".to_owned());
+    }
+    found
 }
 
 #[test]
@@ -222,21 +249,6 @@ fn siblings_stand_one_below_the_other_and_clients_are_people() {
     let lines: Vec<String> = view.texts[0].lines.iter().take(2).map(|line| written(&line.phrase)).collect();
     assert_eq!(lines, ["cart=a book", "cart=a pen"]);
     assert_eq!([0, 5].map(|node| view.form(NodeId(node))), [Some(Form::Card), Some(Form::Person)]);
-}
-
-#[test]
-fn every_step_of_every_lesson_shows_its_data_without_overlaps_or_cut_values() {
-    let mut found = Vec::new();
-    for name in lesson::NAMES {
-        let lesson = lesson::read(lesson::text(name).unwrap()).unwrap();
-        let mut session = lesson::begin(&lesson).unwrap();
-        for (nth, step) in lesson.steps.iter().enumerate() {
-            let flaws = flaws(&*session, &Direction::of(step, &*session));
-            found.extend(flaws.into_iter().map(|flaw| format!("{name}/{} {flaw}", nth + 1)));
-            lesson::take(step, &mut session, lesson.scenario.until).unwrap();
-        }
-    }
-    assert!(found.is_empty(), "{}", found.join("\n"));
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Lays out the own picture of every scenario that has one, at several moments, on each screen and in both languages.
+//! Lays out protocols' own pictures. gallery_tests.rs does so for every scenario that has one, with `own_picture_flaws`.
 
 use super::gallery_tests::CANVASES;
 use super::*;
@@ -10,7 +10,7 @@ use netsplit_protocols::picture::{Body, PictureKind};
 use netsplit_run::{Session, gallery, open_unhashed};
 use netsplit_sim::Time;
 
-fn shown_kind(session: &dyn Session) -> Option<PictureKind> {
+pub(super) fn shown_kind(session: &dyn Session) -> Option<PictureKind> {
     named_kind(session).filter(|it| *it == PictureKind::Phases).or_else(|| own_kind(session))
 }
 
@@ -126,40 +126,25 @@ fn unreachable_nodes(view: &ClusterView) -> impl Iterator<Item = String> {
     view.ids().filter(move |node| !is_hit(node)).map(|node| format!("{node:?} cannot be selected"))
 }
 
-#[test]
-fn every_own_picture_is_laid_out_without_overlaps_and_keeps_its_kind() {
-    let (mut found, mut kinds) = (Vec::new(), Vec::new());
-    for entry in gallery::entries() {
-        let mut session = open_unhashed(entry.scenario().unwrap()).unwrap();
-        let Some(kind) = shown_kind(&*session) else { continue };
-        kinds.extend(Some(kind).filter(|kind| !kinds.contains(kind)));
-        let mut check = |session: &dyn Session| {
-            let at = format!("{} at {} ms", entry.full_name(), session.cursor().time.0 / 1_000_000);
-            if let Some(picture) = of_kind(session, kind, &mut PictureHistory::default()) {
-                assert_eq!(picture.kind(), kind, "{at}");
-                assert!(!picture.caption.en.starts_with("Line "), "{at}: {}", picture.caption.en);
-            } else if !Logs::are_built_in(session) {
-                return;
-            }
-            for (size, lang) in CANVASES.into_iter().flat_map(|it| [(it, Language::En), (it, Language::Zh)]) {
-                let view = laid_out(session, size, lang);
-                let mut all = flaws(&view);
-                if matches!(kind, PictureKind::Grid | PictureKind::Pipeline) {
-                    all.extend(covered_arrows(&view));
-                }
-                let first = all.into_iter().chain(unreachable_nodes(&view)).chain(wrong_sides(&view, session)).next();
-                found.extend(first.map(|flaw| format!("{at}, {size:?} {lang:?}: {flaw}")));
-            }
-        };
-        check(&*session);
-        go_to_key_moment(&mut *session);
-        check(&*session);
-        let (key, end) = (session.cursor().time, session.scenario().until);
-        session.advance(Time(key.0.midpoint(end.0)), 5_000);
-        check(&*session);
+/// What is wrong with a run's own picture at its cursor, on each screen and in both languages. It must keep its `kind`.
+pub(super) fn own_picture_flaws(session: &dyn Session, kind: PictureKind) -> Vec<String> {
+    match of_kind(session, kind, &mut PictureHistory::default()) {
+        Some(picture) if picture.kind() != kind => return vec![format!("it is {:?}, not {kind:?}", picture.kind())],
+        Some(picture) if picture.caption.en.starts_with("Line ") => return vec![picture.caption.en],
+        None if !Logs::are_built_in(session) => return Vec::new(),
+        _ => {}
     }
-    assert!(found.is_empty(), "{}", found.join("\n"));
-    assert_eq!(kinds.len(), 5, "the gallery has only {kinds:?}");
+    let mut found = Vec::new();
+    for (size, lang) in CANVASES.into_iter().flat_map(|it| [(it, Language::En), (it, Language::Zh)]) {
+        let view = laid_out(session, size, lang);
+        let mut all = flaws(&view);
+        if matches!(kind, PictureKind::Grid | PictureKind::Pipeline) {
+            all.extend(covered_arrows(&view));
+        }
+        let first = all.into_iter().chain(unreachable_nodes(&view)).chain(wrong_sides(&view, session)).next();
+        found.extend(first.map(|flaw| format!("{size:?} {lang:?}: {flaw}")));
+    }
+    found
 }
 
 #[test]

@@ -4,9 +4,8 @@
 //! unreadable if it is cut, lies on another, or is crossed or covered.
 
 use super::super::{Figure, Format, RunPicture};
-use super::{reviews, verbs};
+use super::{PALETTE, reviews, verbs};
 use netsplit_analysis::picture::{Act, value_text};
-use netsplit_draw::Palette;
 use netsplit_draw::geometry::Point;
 use netsplit_draw::subject::{Undrawn, undrawn};
 use netsplit_draw::surface::{Meaning, Recording};
@@ -42,7 +41,7 @@ pub struct Drawn {
 
 impl Drawn {
     pub fn all_of(name: &str, mut figure: Figure) -> Vec<Drawn> {
-        let recordings = figure.record(&Palette::of_site()[0]);
+        let recordings = figure.record(&PALETTE);
         let one = |(recording, (format, picture)): (Recording, &(Format, RunPicture))| {
             let subject = picture.subject();
             let fate = |it: &Message| {
@@ -72,7 +71,7 @@ impl Drawn {
 
     /// Each flaw, after its name. A step that plays may mark the values that it ends with, in the figure `after` it.
     pub fn flaws(&self, after: Option<&Drawn>) -> Vec<String> {
-        let (background, lang) = (&Palette::of_site()[0].surface, self.format.lang);
+        let (background, lang) = (&PALETTE.surface, self.format.lang);
         let mut found: Vec<(String, Point)> =
             self.recording.flaws(background).into_iter().map(|(flaw, at)| (flaw.to_string(), at)).collect();
         let mut missing = Vec::new();
@@ -126,7 +125,7 @@ impl Drawn {
         let mut lines = vec![sentence, format!("{} {}: {}", self.digest(), self.picture, self.messages.join(", "))];
         lines.extend(flaws.iter().map(|(flaw, at)| format!("{:.0} {:.0} {flaw}", at.x, at.y)));
         std::fs::create_dir_all(&folder).unwrap();
-        std::fs::write(file.with_extension("svg"), self.recording.svg_file(&Palette::of_site()[0].surface)).unwrap();
+        std::fs::write(file.with_extension("svg"), self.recording.svg_file(&PALETTE.surface)).unwrap();
         std::fs::write(file.with_extension("txt"), lines.join("\n")).unwrap();
     }
 }

@@ -15,11 +15,15 @@ use netsplit_draw::{Surface, Thing};
 use netsplit_protocols::picture::PictureKind;
 use netsplit_teaching::lesson;
 use std::path::{Path, PathBuf};
+use std::sync::LazyLock;
 
 /// The figure's size in windows of 1366x650 and 390x844. A lesson's words take more of a phone than a note's do.
 const LAPTOP: (f64, f64) = (1068.0, 558.0);
 const PHONE: (f64, f64) = (390.0, 608.0);
 const PHONE_IN_LESSON: (f64, f64) = (390.0, 533.0);
+
+/// The light theme. It is read from the style sheet once, and not for each of thousands of figures.
+static PALETTE: LazyLock<Palette> = LazyLock::new(|| Palette::of_site()[0].clone());
 
 /// The first one is the one that is reviewed.
 fn formats(phone: (f64, f64)) -> [Format; 4] {
@@ -102,7 +106,7 @@ impl Findings {
 fn differences_by_path(name: &str, scenario: &Scenario, written: &[Note]) -> Vec<String> {
     let placed = notes::place(written, &mut *notes::begin(written, scenario, &[]).unwrap());
     let placed: Vec<_> = placed.into_iter().flatten().collect();
-    let ([palette, _], lang) = (Palette::of_site(), Language::En);
+    let lang = Language::En;
     let mut run = notes::begin(&[], scenario, &[]).unwrap();
     let mut by_next = RunPicture::default();
     by_next.follow_notes(&placed, &*run, lang);
@@ -112,14 +116,14 @@ fn differences_by_path(name: &str, scenario: &Scenario, written: &[Note]) -> Vec
         if place > 0 && halfway > run.cursor().events {
             while run.cursor().events < halfway && run.step() {}
             by_next.leave_note();
-            by_next.paint(&Surface::recorder(LAPTOP), &*run, &Frame { pace: 1.0, ..Frame::still(&palette, lang) });
+            by_next.paint(&Surface::recorder(LAPTOP), &*run, &Frame { pace: 1.0, ..Frame::still(&PALETTE, lang) });
         }
         run.fast_forward(note.at);
         let mut by_link = RunPicture::default();
         by_link.follow_notes(&placed, &*run, lang);
         let [one, other] = [&mut by_next, &mut by_link].map(|picture| {
             picture.show_note(place, note, &*run, lang);
-            picture.record(LAPTOP, &*run, &palette, lang).svg_file(&palette.surface)
+            picture.record(LAPTOP, &*run, &PALETTE, lang).svg_file(&PALETTE.surface)
         });
         if one != other {
             found.push(format!("{name} {}: it is another figure by Next than by its link", place + 1));
@@ -203,7 +207,7 @@ fn a_subject_that_is_not_drawn_is_found_and_a_drawn_message_can_be_clicked() {
     let file = "scenario = 'raft/intro'\n[[note]]\nwhen = 'event send RequestVote'\ntext = 'Look.'";
     let file = notes::read(file, None).unwrap();
     let mut see = |mut figure: Figure| {
-        let drawn = figure.record(&Palette::of_site()[0]).remove(0);
+        let drawn = figure.record(&PALETTE).remove(0);
         let picture = &mut figure.pictures[0].1;
         let subject = picture.subject();
         let first = subject.messages().next().unwrap();
@@ -212,7 +216,7 @@ fn a_subject_that_is_not_drawn_is_found_and_a_drawn_message_can_be_clicked() {
             (0..1068).step_by(6).flat_map(|x| (0..558).step_by(6).map(move |y| (f64::from(x), f64::from(y))));
         assert!(places.any(|at| picture.thing_at(at) == Some(Thing::Message(first.id, first.row.name))));
         picture.leave_note();
-        let bare = figure.record(&Palette::of_site()[0]).remove(0);
+        let bare = figure.record(&PALETTE).remove(0);
         assert_eq!(netsplit_draw::subject::undrawn(&subject, &bare).len(), 3 * subject.messages().count());
     };
     of_notes(&file.scenario, &file.notes, &formats(PHONE)[..1], &mut see).unwrap();
