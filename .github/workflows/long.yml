@@ -19,7 +19,6 @@ jobs:
           - native
           - slow
           - page-native
-          - wasmtime
           - go-programs
           - python-programs
           - mermaid

@@ -20,7 +20,7 @@ jobs:
           - { name: lint, command: lint }
           # The README's command.
           - { name: linux, command: test }
-          - { name: all, command: test --all --skip native }
+          - { name: all, command: test --all }
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:

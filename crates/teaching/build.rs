@@ -22,9 +22,7 @@ struct Tables {
 }
 
 fn main() -> Result<(), Failure> {
-    // The package of the tests, one folder down, runs this script too.
-    let here = env::current_dir()?;
-    let root = here.ancestors().find(|folder| folder.join(COURSE).is_file()).ok_or("the course's file is missing")?;
+    let root = &env::current_dir()?;
     for folder in ["course", "lessons", "puzzles"] {
         println!("cargo::rerun-if-changed={}", root.join(folder).display());
     }

@@ -8,7 +8,7 @@ import { join, resolve } from "node:path";
 import { EXE } from "./browser.mjs";
 import { ROOT } from "./lab.mjs";
 
-export const COMMAND = process.env.NETSPLIT ?? resolve(process.env.CARGO_TARGET_DIR ?? join(ROOT, "target"), `debug/netsplit${EXE}`);
+export const COMMAND = process.env.NETSPLIT ?? resolve(process.env.CARGO_TARGET_DIR ?? join(ROOT, "target"), `native/netsplit${EXE}`);
 
 /** The variables that make the command keep its temporary files in a folder. Windows reads `TMP`. */
 export const temporaryIn = (folder) => ({ TMPDIR: folder, TMP: folder });

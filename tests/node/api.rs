@@ -144,7 +144,8 @@ fn what_comes_out_is_what_is_declared() {
 }
 
 #[wasm_bindgen_test]
-fn long_what_comes_out_is_what_is_declared_for_the_whole_gallery() {
+#[ignore = "it takes minutes; `cargo xtask test --long` runs it"]
+fn what_comes_out_is_what_is_declared_for_the_whole_gallery() {
     hold_declared(scenarios());
 }
 

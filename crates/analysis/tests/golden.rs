@@ -1,5 +1,5 @@
 //! What every scenario of the gallery comes to, and how two short runs of each protocol are told, held against files.
-//! `NETSPLIT_BLESS=1 cargo test -p netsplit-analysis-tests gallery::` writes them anew, to be read as a diff:
+//! `NETSPLIT_BLESS=1 cargo test -p netsplit-analysis gallery::` writes them anew, to be read as a diff:
 //!
 //! - `runs.txt`: a line for each scenario, with its events, its hash, and its verdicts;
 //! - `transcripts/`: for each protocol its calm scenario and its shortest one, not counting the intro, told event by event.
@@ -85,7 +85,7 @@ fn told(name: &str) -> String {
 
 /// Compares the folder of golden files with what it should hold, or writes it.
 fn hold(files: &BTreeMap<String, String>) {
-    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("golden");
+    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/golden");
     if std::env::var_os("NETSPLIT_BLESS").is_some() {
         let _ = std::fs::remove_dir_all(&folder);
         std::fs::create_dir_all(folder.join("transcripts")).expect("the folder of golden files can be written to");

@@ -35,7 +35,7 @@ fn told(mut calls: Vec<Call>) -> Vec<Call> {
 
 #[test]
 fn known_histories_come_to_what_they_are_known_to_come_to() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("histories");
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/histories");
     let text = |name: &str| std::fs::read_to_string(folder.join(name)).expect(name);
     let mut seen = [0, 0];
     for line in text("EXPECTED.tsv").lines().skip(1) {

@@ -3,6 +3,7 @@
 use netsplit_run::script::with_other_script;
 use netsplit_run::{Scenario, Verdict, file, gallery, link, open_link};
 use netsplit_search::grade::{BATCHES, Difference, Exercise, Failure, Grading};
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
@@ -11,7 +12,7 @@ const SAMPLE: usize = 2;
 
 /// The exercises, each with its solution.
 fn exercises() -> Vec<(Exercise, String)> {
-    let solutions = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../script/src/script/solutions");
+    let solutions = Path::new(env!("CARGO_MANIFEST_DIR")).join("../script/src/script/solutions");
     let all = gallery::entries().filter_map(|entry| {
         let exercise = Exercise::new(entry.scenario().expect("the gallery is right"))?;
         let solution = fs::read_to_string(solutions.join(entry.name).with_extension("script")).expect("a solution");
@@ -33,7 +34,9 @@ fn for_each_solution(verdict: &str, least: usize, check: impl Fn(&Exercise, &str
             let check = &check;
             scope.spawn(move || {
                 let name = exercise.scenario().name.replace("script/", "solutions/");
-                let text = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(&name).with_extension("txt"));
+                let text = fs::read_to_string(
+                    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests").join(&name).with_extension("txt"),
+                );
                 let text = text.expect("every exercise has solutions");
                 let all = text.split("=== ").filter(|it| it.starts_with(verdict)).filter_map(|it| it.split_once('\n'));
                 assert!(all.clone().count() >= least, "{name} needs {least} {verdict} solutions");
@@ -237,11 +240,14 @@ ops = [{ put = { key = "x", value = "{k}" } }, { get = { key = "x" } }]
 
 #[test]
 fn exercises_of_earlier_releases_are_originals_with_their_own_exams() {
-    let releases = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../tests/stored")).expect("a folder");
+    let releases = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/stored")).expect("a folder");
     let tables = releases.filter_map(|release| fs::read_to_string(release.ok()?.path().join("links.tsv")).ok());
     let lines: String = tables.collect();
-    let links = lines.lines().filter(|line| line.starts_with("script/")).filter_map(|line| line.rsplit('\t').next());
-    let stored: Vec<_> = links.filter_map(|it| Exercise::new(link::decode(it).expect("a link").scenario)).collect();
+    // Most links are the same in several releases.
+    let links: BTreeSet<_> =
+        lines.lines().filter(|line| line.starts_with("script/")).filter_map(|line| line.rsplit('\t').next()).collect();
+    let stored: Vec<_> =
+        links.into_iter().filter_map(|it| Exercise::new(link::decode(it).expect("a link").scenario)).collect();
     assert!(stored.iter().filter(|it| it.newer_version().is_some()).count() >= 7);
     for exercise in stored {
         let name = &exercise.scenario().name;

@@ -17,7 +17,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Mutex;
 
-const TABLE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/changes.tsv");
+const TABLE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/changes.tsv");
 const HEAD: &str = "scenario\tline\twas\tnow\tanswer\twhy\n";
 const TEXTBOOKS: [&str; 3] = ["script/textbook-2pc", "script/textbook-paxos", "script/textbook-raft"];
 /// Mutual exclusion has two algorithms in one script.

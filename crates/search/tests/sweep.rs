@@ -25,7 +25,7 @@ const WRITES_PAGE: &str = "cargo xtask bench bugs writes crates/search/tests/bug
 
 /// The rows of bugs.md, cell by cell.
 fn page_of_bugs() -> Vec<Vec<String>> {
-    let page = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/bugs.md")).expect("the page");
+    let page = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/bugs.md")).expect("the page");
     let rows = page.lines().filter(|line| line.starts_with("| ")).skip(1);
     rows.map(|row| row.trim_matches('|').split('|').map(|cell| cell.trim().to_owned()).collect()).collect()
 }

@@ -23,7 +23,7 @@ fn files(folder: &Path, found: &mut Vec<(String, Notes)>) {
 
 pub fn all_notes() -> Vec<(String, Notes)> {
     let mut found = Vec::new();
-    files(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../.."), &mut found);
+    files(&Path::new(env!("CARGO_MANIFEST_DIR")).join(".."), &mut found);
     found
 }
 

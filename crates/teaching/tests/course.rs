@@ -23,7 +23,7 @@ fn it_lists_every_lesson_puzzle_theory_page_lab_and_kind_of_problem_once_and_els
     let sections = course::built_in().sections;
     let mut items = Vec::from_iter(sections.iter().flat_map(|section| &section.items).map(String::as_str));
     let files =
-        ["lessons", "puzzles"].map(|folder| std::fs::read_dir(format!("{}/../{folder}", env!("CARGO_MANIFEST_DIR"))));
+        ["lessons", "puzzles"].map(|folder| std::fs::read_dir(format!("{}/{folder}", env!("CARGO_MANIFEST_DIR"))));
     let files = files.into_iter().flat_map(Result::unwrap).map(|file| file.unwrap().path());
     let wanted = (files.map(|file| format!("lesson/{}", file.file_stem().unwrap().display())))
         .chain(KINDS.iter().map(|kind| Address::Practice(kind).to_string()))
@@ -97,7 +97,7 @@ fn every_article_has_one_chapter_and_knows_its_lessons() {
 fn a_reading_is_translated_and_has_figures_and_articles_that_exist_and_no_figure_is_left_over() {
     let notes = all_notes();
     let mut own = Vec::new();
-    for file in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../course/figures")).unwrap() {
+    for file in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/course/figures")).unwrap() {
         let path = file.unwrap().path();
         let read = netsplit_teaching::lesson::notes::read(&std::fs::read_to_string(&path).unwrap(), None);
         let name = path.file_stem().unwrap().display().to_string();
@@ -126,7 +126,7 @@ fn a_reading_is_translated_and_has_figures_and_articles_that_exist_and_no_figure
 
 #[test]
 fn a_term_is_defined_in_one_chapter_and_stands_once_in_the_glossary_with_its_chinese_name() {
-    let glossary = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../docs/glossary.md")).unwrap();
+    let glossary = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/glossary.md")).unwrap();
     let lines = glossary.lines().filter(|line| !line.ends_with("| meaning |"));
     let rows = Vec::from_iter(lines.map(|line| Vec::from_iter(line.split('|').map(str::trim))));
     let mut defined = Vec::new();

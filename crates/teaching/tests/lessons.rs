@@ -260,7 +260,7 @@ fn a_mistake_in_a_lesson_is_told_where_it_stands() {
 #[test]
 fn the_page_about_lessons_shows_one_that_works() {
     let page =
-        std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../docs/lessons.md")).expect("the page");
+        std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/lessons.md")).expect("the page");
     let example = page.split("```toml").nth(1).and_then(|rest| rest.split("```").next()).expect("an example");
     let lesson = lesson::read(example).expect("it can be read");
     let mut session = lesson::begin(&lesson).expect("it can be played");

@@ -12,7 +12,7 @@ static INDEX: LazyLock<QuestionIndex> = LazyLock::new(|| {
     let notes = all_notes();
     QuestionIndex::new(&|address| match address {
         Address::Lab(_) => {
-            let path = format!("{}/../../../www/{}", env!("CARGO_MANIFEST_DIR"), address.built_in_file()?);
+            let path = format!("{}/../../www/{}", env!("CARGO_MANIFEST_DIR"), address.built_in_file()?);
             Some(&*std::fs::read_to_string(path).unwrap().leak())
         }
         Address::Scenario(name) => notes.iter().find(|(run, _)| run == name).map(|(_, file)| &*file.text),

@@ -87,6 +87,11 @@ const BENCHES: &[Bench] = &[
         runs: Runs::Command(&["node", "tests/bench/start.mjs"]),
     },
     Bench {
+        name: "served",
+        about: "the start, the frames and a changed rule of the page that `trunk build` has made, in Chromium",
+        runs: Runs::Command(&["node", "tests/bench/served.mjs"]),
+    },
+    Bench {
         name: "frames",
         about: "frames with 1,000 nodes and during searches, in Chromium; the page must have been built",
         runs: Runs::Command(&["node", "tests/bench/frames.mjs"]),

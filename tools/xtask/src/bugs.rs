@@ -3,8 +3,8 @@
 use std::fs;
 use std::process::Command;
 
-use crate::Failure;
 use crate::project::{Project, protocols};
+use crate::{Failure, builds};
 
 /// What `cargo xtask bench` calls it.
 pub const NAME: &str = "bugs";
@@ -58,7 +58,7 @@ pub fn bench(project: &Project) -> Result<bool, Failure> {
 pub fn add_missing(project: &Project) -> Result<(), Failure> {
     // `cargo run` would choose other features of the dependencies than the tests, and compile everything again.
     let target = std::env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into());
-    let program = project.root.join(target).join("debug/netsplit");
+    let program = project.root.join(target).join(builds::PROFILE).join("netsplit");
     let path = project.root.join(PAGE);
     let cannot = |error| format!("{}: {error}", path.display());
     let mut page = fs::read_to_string(&path).map_err(cannot)?;

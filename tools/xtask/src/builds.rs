@@ -6,7 +6,8 @@ use std::process::Command;
 
 use crate::project::Project;
 use crate::setup::Need;
-use crate::{Failure, dist, plain_pages, process, serve};
+use crate::tier::Tier;
+use crate::{Failure, dist, plain_pages, process};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Build {
@@ -45,7 +46,7 @@ impl Build {
                 process::succeed(build, &log)
             }
             Build::TestPage => {
-                let mut build = project.command("trunk", &["build", serve::SHARED_WITH_TESTS, "--dist"]);
+                let mut build = project.command("trunk", &["build", "--dist"]);
                 build.arg(test_page(project));
                 process::succeed(build, &log)?;
                 plain_pages::add_to_site(project, &test_page(project), &log)
@@ -68,6 +69,16 @@ pub enum Engine {
     Wasmtime,
 }
 
+impl Engine {
+    /// The first tier does without wasmtime. The others need it, and use it in all their steps, so that the command is built once.
+    pub fn of(tier: Tier) -> Engine {
+        if tier == Tier::Native { Engine::Interpreter } else { Engine::Wasmtime }
+    }
+}
+
+/// The profile of the native tests in Cargo.toml, and their folder in `target`.
+pub const PROFILE: &str = "native";
+
 /// Packages without native tests, and four whose tests are steps of their own, because they take long to build.
 const EXCLUDED: [&str; 8] = [
     "netsplit",
@@ -85,7 +96,7 @@ pub const PAGE_PACKAGES: [&str; 2] = ["netsplit-draw", "netsplit-page"];
 
 /// `cargo test` for all crates.
 pub fn cargo_test(project: &Project, engine: Engine) -> Command {
-    let mut command = project.command("cargo", &["test", "--no-fail-fast", "--workspace"]);
+    let mut command = project.command("cargo", &["test", "--profile", PROFILE, "--no-fail-fast", "--workspace"]);
     command.args(EXCLUDED.map(|name| format!("--exclude={name}")));
     if engine == Engine::Interpreter {
         command.arg("--no-default-features");
@@ -95,7 +106,8 @@ pub fn cargo_test(project: &Project, engine: Engine) -> Command {
 
 /// `cargo test` for some packages, without wasmtime. It shares what it compiles with [`cargo_test`].
 pub fn cargo_test_of(project: &Project, packages: impl IntoIterator<Item = impl Display>) -> Command {
-    let mut command = project.command("cargo", &["test", "--no-fail-fast", "--no-default-features"]);
+    let mut command =
+        project.command("cargo", &["test", "--profile", PROFILE, "--no-fail-fast", "--no-default-features"]);
     command.arg("--package=workspace-hack").args(packages.into_iter().map(|name| format!("--package={name}")));
     command
 }

@@ -3,9 +3,9 @@
 //! A first visit waits for the first of the program's parts (`parts.rs`). `www/boot.js` compiles that while it downloads. A lesson
 //! or a protocol's page is loaded when somebody opens it.
 
-use std::fs;
 use std::path::Path;
-use std::process::ExitCode;
+use std::process::{Command, ExitCode};
+use std::{env, fs};
 
 use crate::compress::Effort;
 use crate::project::Project;
@@ -39,10 +39,18 @@ pub fn dist(project: &Project) -> Result<ExitCode, Failure> {
     Ok(ExitCode::SUCCESS)
 }
 
+/// The page without the feature `gallery`, so it loads the scenarios as a file.
+fn trunk_release(project: &Project) -> Command {
+    let mut build = project.command("trunk", &["build", "--release", "--no-default-features"]);
+    // Optimised code needs none of the passes of .cargo/config.toml, and they would make it larger.
+    build.env("RUSTFLAGS", env::var_os("RUSTFLAGS").unwrap_or_default());
+    build
+}
+
 /// Builds the site in `dist`, once [`NEEDS_OF_RELEASE`] are met.
 pub fn build(project: &Project, log: &Path) -> Result<(), Failure> {
-    let mut build = project.command("trunk", &["build", "--release", "--features=split"]);
-    build.env(parts::SPLIT, "1");
+    let mut build = trunk_release(project);
+    build.arg("--features=split").env(parts::SPLIT, "1");
     process::succeed(build, log)?;
     finish(project, &project.dist(), Effort::Best, log)
 }
@@ -50,8 +58,8 @@ pub fn build(project: &Project, log: &Path) -> Result<(), Failure> {
 /// Builds the site of `cargo xtask install` in `site`. It is read from the same machine, so a quick build matters more than a
 /// small download, and the program stays in one part.
 pub fn build_for_install(project: &Project, site: &Path, log: &Path) -> Result<(), Failure> {
-    let mut build = project.command("trunk", &["build", "--release", "--dist"]);
-    build.arg(site).env("CARGO_PROFILE_PAGE_LTO", "off");
+    let mut build = trunk_release(project);
+    build.arg("--dist").arg(site).env("CARGO_PROFILE_PAGE_LTO", "off");
     process::succeed(build, log)?;
     finish(project, site, Effort::Quick, log)
 }

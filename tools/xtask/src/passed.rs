@@ -25,14 +25,14 @@ pub fn digest(project: &Project, inputs: Inputs) -> Option<u64> {
     Some(hasher.finish())
 }
 
-/// A run with `--long` has a file of its own, so that a later run without it does not make it forgotten.
+/// Each tier has a file of its own, so that a run of a lower one does not replace the record of a higher one.
 fn record(project: &Project, step: &str, tier: Tier) -> PathBuf {
-    project.log(step).with_extension(if tier == Tier::Long { "passed-long" } else { "passed" })
+    project.log(step).with_extension(format!("passed-{tier:?}").to_lowercase())
 }
 
-/// How many tests of a step passed on these files, if none failed. A run with `--long` counts for the other tiers.
+/// How many tests of a step passed on these files, if none failed. A run counts for the tiers below its own, too.
 pub fn before(project: &Project, step: &str, tier: Tier, files: u64) -> Option<usize> {
-    [tier, Tier::Long].into_iter().find_map(|tier| {
+    Tier::EACH.into_iter().filter(|higher| *higher >= tier).find_map(|tier| {
         let kept = fs::read_to_string(record(project, step, tier)).ok()?;
         let (then, passed) = kept.split_once(' ')?;
         if then.parse() == Ok(files) { passed.parse().ok() } else { None }
@@ -44,7 +44,7 @@ pub fn keep(project: &Project, step: &str, tier: Tier, counts: Counts, inputs: I
     let path = record(project, step, tier);
     let _ = fs::remove_file(&path); // of an earlier run
     if counts.failed > 0 {
-        for tier in [Tier::All, Tier::Long] {
+        for tier in Tier::EACH {
             let _ = fs::remove_file(record(project, step, tier));
         }
     } else if counts.passed > 0 && digest(project, inputs) == Some(then) {
@@ -82,6 +82,9 @@ mod tests {
         assert_eq!(before(&project, "page", Tier::All, first), None);
         keep(&project, "page", Tier::All, Counts { passed: 3, failed: 1 }, INPUTS, second);
         assert_eq!(before(&project, "page", Tier::All, second), None);
+
+        keep(&project, "page", Tier::Native, Counts { passed: 3, failed: 0 }, INPUTS, second);
+        assert_eq!(before(&project, "page", Tier::All, second), None, "the first tier has no wasmtime");
 
         let known = || [Tier::All, Tier::Long].map(|tier| before(&project, "page", tier, second));
         keep(&project, "page", Tier::All, Counts { passed: 3, failed: 0 }, INPUTS, second);

@@ -160,8 +160,8 @@ mod tests {
         assert_eq!(line(&[], false), "");
         assert_eq!(line(&["webkit"], false), "Left out: webkit.\n");
         assert_eq!(
-            line(&["wasmtime", "page"], true),
-            "Left out: wasmtime, page (--all), and the long tests (--long).\n"
+            line(&["slow", "page"], true),
+            "Left out: slow, page (--all), and the long tests (--long).\n"
         );
     }
 

@@ -2,6 +2,7 @@
 
 use std::fs;
 use std::path::Path;
+use std::sync::Mutex;
 
 use crate::installer::{first_line_of, install};
 use crate::project::Project;
@@ -112,6 +113,9 @@ pub fn ensure(project: &Project, need: Need) -> Result<(), Failure> {
 }
 
 fn target(project: &Project, name: &str) -> Result<(), Failure> {
+    // Steps run beside each other, and two runs of rustup at once can damage a toolchain.
+    static RUSTUP: Mutex<()> = Mutex::new(());
+    let _alone = RUSTUP.lock();
     let sysroot = first_line_of(project, "rustc", &["--print", "sysroot"]).unwrap_or_default();
     if Path::new(&sysroot).join("lib/rustlib").join(name).is_dir() {
         report::note(&format!("have {name}"));

@@ -16,14 +16,27 @@ use crate::steps::{self, Action, Parser, Step};
 use crate::tier::Tier;
 use crate::{Failure, passed, process, slowest};
 
-/// Needs that could not be met, and why.
-type Unmet = BTreeMap<Need, Failure>;
-
 /// A step that has to run, with the digest of its inputs if its result is to be kept.
 type Due = (&'static Step, Option<u64>);
 
-/// How a build went, and how long it took.
-type Built = (Result<(), Failure>, Duration);
+/// The outcome of a set-up or a build, and its duration. The first step that needs it does the work, and others wait for that.
+#[derive(Default)]
+struct Preparation(OnceLock<(Result<(), Failure>, Duration)>);
+
+impl Preparation {
+    fn once(&self, work: impl FnOnce() -> Result<(), Failure>) -> Result<(), &Failure> {
+        let (outcome, _) = self.0.get_or_init(|| {
+            let start = Instant::now();
+            (work(), start.elapsed())
+        });
+        outcome.as_ref().copied()
+    }
+
+    /// `None` if no step has needed it.
+    fn elapsed(&self) -> Option<Duration> {
+        self.0.get().map(|(_, elapsed)| *elapsed)
+    }
+}
 
 /// Runs those of a command's `own` steps that the options choose.
 pub fn run_steps(project: &Project, own: &'static [Step], options: &TestOptions) -> Result<ExitCode, Failure> {
@@ -40,11 +53,16 @@ pub fn run_steps(project: &Project, own: &'static [Step], options: &TestOptions)
             _ => due.push((step, inputs)),
         }
     }
-    let builds = due.iter().flat_map(|(step, _)| step.builds).map(|build| (*build, OnceLock::new())).collect();
-    let runner = Runner { project, options, unmet: set_up(project, &due), builds };
-    let mut prepared = vec![("set-up", start.elapsed())];
+    let needs = due.iter().flat_map(|(step, _)| step.all_needs()).map(|need| (need, Preparation::default())).collect();
+    let builds = due.iter().flat_map(|(step, _)| step.builds).map(|build| (*build, Preparation::default())).collect();
+    let runner = Runner { project, options, needs, builds };
+    // At once, because it may ask for a password.
+    setup::install_packages(project, &Vec::from_iter(runner.needs.keys().copied()));
+    let for_packages = start.elapsed();
     rows.extend(runner.run_all(&due));
-    prepared.extend(runner.builds.iter().filter_map(|(build, built)| Some((build.name(), built.get()?.1))));
+    let for_tools: Duration = runner.needs.values().filter_map(Preparation::elapsed).sum();
+    let mut prepared = vec![("set-up", for_packages + for_tools)];
+    prepared.extend(runner.builds.iter().filter_map(|(build, it)| Some((build.name(), it.elapsed()?))));
     rows.sort_by_key(|row| steps::all().position(|step| step.name == row.step));
     let all: Counts = rows.iter().map(|row| row.counts).sum();
     if all.total() == 0 {
@@ -82,32 +100,13 @@ fn chosen(own: &'static [Step], options: &TestOptions) -> Result<Vec<&'static St
     Ok(steps::all().filter(|step| is_wanted(step) && !skip.contains(&step.name) && fits_filter(step)).collect())
 }
 
-fn set_up(project: &Project, due: &[Due]) -> Unmet {
-    let start = Instant::now();
-    report::heading("set-up");
-    let mut needs: Vec<Need> = due.iter().flat_map(|(step, _)| step.all_needs()).collect();
-    needs.sort_unstable();
-    needs.dedup();
-    setup::install_packages(project, &needs);
-    let unmet: Unmet = needs
-        .into_iter()
-        .filter_map(|need| setup::ensure(project, need).err().map(|failure| (need, failure)))
-        .inspect(|(need, failure)| {
-            let what = if need.is_optional(in_ci()) { "missing" } else { "FAILED" };
-            report::note(&format!("{what}: {failure}"));
-        })
-        .collect();
-    report::note(&report::seconds(start.elapsed()));
-    unmet
-}
-
 /// What the steps of one command share.
 struct Runner<'a> {
     project: &'a Project,
     options: &'a TestOptions,
-    unmet: Unmet,
-    /// Each is built when a step first needs it.
-    builds: BTreeMap<Build, OnceLock<Built>>,
+    /// Each is met when a step first has it. So the native tests compile while the browser's tools are installed.
+    needs: BTreeMap<Need, Preparation>,
+    builds: BTreeMap<Build, Preparation>,
 }
 
 impl Runner<'_> {
@@ -137,7 +136,6 @@ impl Runner<'_> {
         let rows = thread::scope(|scope| {
             let beside = scope.spawn(|| after_browser(&lints));
             let mut rows = in_turn(&native);
-            // Only now, because the first native steps put a command without wasmtime in the place of the one that these use.
             rows.extend(after_browser(&with_command));
             rows.extend(beside.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)));
             rows
@@ -166,26 +164,25 @@ impl Runner<'_> {
     /// Builds what a step needs. If the step cannot run, this says why, and the error is how the step counts.
     fn prepare(&self, step: &Step) -> Result<(), Counts> {
         let missing = |optional| {
-            step.all_needs().filter(|need| need.is_optional(in_ci()) == optional).find_map(|it| self.unmet.get(&it))
+            let mut needs = step.all_needs().filter(|need| need.is_optional(in_ci()) == optional);
+            needs.find_map(|need| self.needs[&need].once(|| setup::ensure(self.project, need)).err())
         };
         if let Some(failure) = missing(true) {
             report::of_step(step.name, &format!("left out: {failure}"));
             return Err(Counts::default());
         }
-        let unbuilt = || step.builds.iter().find_map(|build| self.built(*build).as_ref().err());
+        let unbuilt = || step.builds.iter().find_map(|build| self.built(*build).err());
         missing(false).or_else(unbuilt).map_or(Ok(()), |failure| {
             report::of_step(step.name, &format!("cannot run: {failure}"));
             Err(Counts::FAIL)
         })
     }
 
-    fn built(&self, build: Build) -> &Result<(), Failure> {
-        let (outcome, _) = self.builds[&build].get_or_init(|| {
-            let start = Instant::now();
+    fn built(&self, build: Build) -> Result<(), &Failure> {
+        self.builds[&build].once(|| {
             let _ = std::fs::remove_file(self.project.log(build.name())); // of an earlier run
-            (build.run(self.project), start.elapsed())
-        });
-        outcome
+            build.run(self.project)
+        })
     }
 
     fn run(&self, step: &Step) -> Counts {

@@ -11,3 +11,7 @@ pub enum Tier {
     /// `--long`: also the tests that try thousands of runs, and every case where the other tiers take a sample.
     Long,
 }
+
+impl Tier {
+    pub const EACH: [Tier; 3] = [Tier::Native, Tier::All, Tier::Long];
+}

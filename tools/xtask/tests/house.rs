@@ -14,6 +14,12 @@ fn manifest(package: &str) -> String {
     manifest_in(&root().join("crates").join(package))
 }
 
+/// The manifest up to what only its tests use.
+fn dependencies(package: &str) -> String {
+    let text = manifest(package);
+    text.split("[dev-dependencies]").next().unwrap_or(&text).to_owned()
+}
+
 fn manifest_in(folder: &Path) -> String {
     let path = folder.join("Cargo.toml");
     fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
@@ -107,16 +113,15 @@ fn every_protocol_has_its_table_of_violations() {
     }
 }
 
-/// Inside the optimised library, a test that plays a run would compile the whole engine a second time.
+/// Among the library's unit tests, a test that plays a run would compile the whole engine a second time.
 #[test]
-fn the_tests_of_every_protocol_are_in_the_package_of_its_familys_tests() {
+fn the_tests_of_every_protocol_are_in_its_familys_test_program() {
     for (name, folder) in
         protocols().into_iter().filter(|(_, folder)| folder.starts_with(root().join("crates/protocols")))
     {
         let family = folder.ancestors().nth(2).expect("its crate");
         let program = fs::read_to_string(family.join("tests/main.rs")).expect("the family's tests");
         assert!(program.contains(&format!("#[path = \"../src/{name}\"]")), "tests/main.rs of its family lacks {name}");
-        assert!(!manifest_in(family).contains("netsplit-lab"), "{} plays runs in its own tests", family.display());
     }
 }
 
@@ -204,7 +209,7 @@ fn dependencies_point_one_way() {
     ];
     let depends = |package: &str, other: &str| {
         let name = format!("netsplit-{}", other.trim_start_matches("protocols/"));
-        [".workspace", " ="].iter().any(|rest| manifest(package).contains(&format!("\n{name}{rest}")))
+        [".workspace", " ="].iter().any(|rest| dependencies(package).contains(&format!("\n{name}{rest}")))
     };
     for (height, layer) in layers.iter().enumerate() {
         for (package, other) in
@@ -268,9 +273,7 @@ fn only_the_page_touches_the_browser() {
 fn only_run_defines_formats() {
     for package in &[simulated(), vec!["plot".to_owned()]].concat() {
         for format in ["toml", "postcard", "base64"] {
-            let text = manifest(package);
-            let used = text.split("[dev-dependencies]").next().unwrap_or(&text); // tests may read what they like
-            let depends = used.lines().any(|line| line.starts_with(format));
+            let depends = dependencies(package).lines().any(|line| line.starts_with(format));
             assert!(!depends, "{package} depends on {format}");
         }
     }

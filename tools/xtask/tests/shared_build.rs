@@ -15,7 +15,7 @@ fn packages(choice: &[&str]) -> BTreeSet<String> {
 #[test]
 fn the_webassembly_tests_ask_for_no_feature_that_the_page_lacks() {
     let target = "--target=wasm32-unknown-unknown";
-    let page = packages(&[target, "--package=netsplit-page", "--features=gallery", "--edges=no-dev"]);
+    let page = packages(&[target, "--package=netsplit-page", "--edges=no-dev"]);
     let tests = packages(&[target, "--package=netsplit"]);
     assert!(page.iter().any(|package| package.starts_with("netsplit-sim ")));
     assert_eq!(page.difference(&tests).next(), None, "name the tests' features of this package in Cargo.toml");
@@ -32,7 +32,7 @@ fn what_macros_share_with_all_tests_they_share_with_those_of_one_protocol() {
         let choice = [&["--target=x86_64-unknown-linux-gnu", edges], choice].concat();
         packages(&choice).iter().map(|package| name(package)).collect()
     };
-    let one = ["--no-default-features", "--package=workspace-hack", "--package=netsplit-consensus-tests"];
+    let one = ["--no-default-features", "--package=workspace-hack", "--package=netsplit-consensus"];
     let only_macros = &names("--edges=normal,build,dev", &one) - &names("--edges=normal,dev,no-proc-macro", &one);
     let all_tests = names("--edges=normal,dev,no-proc-macro", &["--workspace", "--exclude=netsplit"]);
     assert!(!only_macros.is_empty());
@@ -40,7 +40,7 @@ fn what_macros_share_with_all_tests_they_share_with_those_of_one_protocol() {
 }
 
 #[test]
-fn every_native_build_of_tests_shares_the_optimised_crates() {
+fn every_native_build_of_tests_shares_the_libraries() {
     // Macros and build scripts have copies of their own, which would hide a difference among the others.
     for edges in ["--edges=normal,build,dev", "--edges=normal,dev,no-proc-macro"] {
         let native = |choice: &[&str]| packages(&[&["--target=x86_64-unknown-linux-gnu", edges], choice].concat());
@@ -49,7 +49,7 @@ fn every_native_build_of_tests_shares_the_optimised_crates() {
             native(&["--no-default-features", "-pnetsplit-search", "-pnetsplit-exchange", "-pnetsplit-wasi"]);
         let mut shared: BTreeSet<String> = optimised.iter().map(|package| name(package)).collect();
         shared.retain(|package| !package.starts_with("netsplit-wasi "));
-        for tests in ["netsplit-consensus-tests", "netsplit-search-tests", "netsplit-twin"] {
+        for tests in ["netsplit-consensus", "netsplit-search", "netsplit-twin"] {
             let alone = native(&["--no-default-features", "--package=workspace-hack", "--package", tests]);
             let differing = alone.difference(&with_wasmtime).find(|package| shared.contains(&name(package)));
             assert_eq!(differing, None, "name the missing features in tools/workspace-hack/Cargo.toml");

@@ -64,7 +64,7 @@ impl ParityHashesAreCurrent {
     const EVENTS: u32 = 3_000;
 
     pub fn read() -> ParityHashesAreCurrent {
-        let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../tests/parity/expected.txt");
+        let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/parity/expected.txt");
         ParityHashesAreCurrent { expected: std::fs::read_to_string(path).expect(path), hashes: Vec::new() }
     }
 }

@@ -37,14 +37,6 @@ pub const SUITES: &[Step] = &[
     )
     .in_tier(Tier::All),
     Step::new(
-        "wasmtime",
-        "the tests that run programs, with the compiler",
-        NATIVE,
-        Action::Tests(wasmtime, counts::libtest),
-    )
-    .needing(&[Need::WasiTarget, Need::Node])
-    .in_tier(Tier::All),
-    Step::new(
         "go-programs",
         "programs in Go run in the simulation",
         NATIVE,
@@ -251,7 +243,7 @@ fn native(project: &Project, options: &TestOptions) -> Result<Command, Failure> 
     if let Some(word) = &options.filter {
         return named(project, &word.replace('-', "_"));
     }
-    let mut command = cargo_test(project, Engine::Interpreter);
+    let mut command = cargo_test(project, Engine::of(options.tier));
     command.arg("--").args(SLOW.iter().chain(LONG).map(|name| format!("--skip={name}")));
     Ok(sampled(command, options))
 }
@@ -260,7 +252,7 @@ fn slow(project: &Project, options: &TestOptions) -> Result<Command, Failure> {
     if options.filter.is_some() {
         return native(project, options);
     }
-    let mut command = cargo_test(project, Engine::Interpreter);
+    let mut command = cargo_test(project, Engine::of(options.tier));
     command.args(["--tests", "--"]).args(SLOW).args(LONG.iter().map(|name| format!("--skip={name}")));
     Ok(sampled(command, options))
 }
@@ -269,7 +261,7 @@ fn long(project: &Project, options: &TestOptions) -> Result<Command, Failure> {
     if options.filter.is_some() {
         return native(project, options);
     }
-    let mut command = cargo_test(project, Engine::Interpreter);
+    let mut command = cargo_test(project, Engine::of(options.tier));
     command.args(["--tests", "--"]).args(LONG);
     Ok(command)
 }
@@ -301,7 +293,7 @@ fn named(project: &Project, word: &str) -> Result<Command, Failure> {
 }
 
 /// `cargo test` with wasmtime, for the tests of `crates/wasi` and of the command. Always both: for the first alone, Cargo
-/// compiles wasmtime again.
+/// would compile wasmtime again.
 fn with_wasmtime(project: &Project) -> Command {
     let mut command = cargo_test(project, Engine::Wasmtime);
     command.args(["--test", "engines", "--test", "command", "--"]);
@@ -310,17 +302,6 @@ fn with_wasmtime(project: &Project) -> Command {
 
 /// The modules of the tests of `crates/wasi`.
 const OF_WASI: [&str; 3] = ["modules::", "node::", "rust::"];
-/// The command's tests that compare the engines. Its others always use the interpreter.
-const OF_THE_COMMAND: [&str; 2] = ["workloads::every_workload_and_every_way", "workloads::a_recursion"];
-
-fn wasmtime(project: &Project, options: &TestOptions) -> Result<Command, Failure> {
-    let mut command = with_wasmtime(project);
-    match &options.filter {
-        Some(word) => command.arg(word),
-        None => command.args(OF_WASI).args(OF_THE_COMMAND),
-    };
-    Ok(shortened(command, options))
-}
 
 /// The native tests that need another language, in the modules of its name. They are ignored otherwise, so that they do not
 /// count as passed where it is missing.
@@ -355,8 +336,8 @@ fn page_engines(project: &Project, options: &TestOptions) -> Result<Command, Fai
 
 fn wasm(project: &Project, place: Place, options: &TestOptions) -> Command {
     let mut command = wasm_tests::command(project, place);
-    command.args(["--profile", "serve", "--test", place.name(), "--"]).args(&options.filter);
-    command.args((!options.has_long_tests()).then_some("--skip=long_"));
+    command.args(["--test", place.name(), "--"]).args(&options.filter);
+    command.args(options.has_long_tests().then_some("--include-ignored"));
     command
 }
 

@@ -563,7 +563,7 @@ fn two_liars_in_seven_of_any_kinds_in_any_places_break_nothing() {
     sample(0..63).for_each(|seed| unharmed(&two_in_seven(seed), seed));
 }
 
-/// `cargo test --release -p netsplit-consensus-tests pbft -- --ignored`
+/// `cargo test --release -p netsplit-consensus pbft -- --ignored`
 #[test]
 #[ignore = "takes minutes"]
 fn ten_thousand_seeds_of_one_liar_in_four_break_nothing() {
