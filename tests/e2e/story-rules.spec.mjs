@@ -13,7 +13,8 @@ const { protocols } = JSON.parse(netsplit("list", "--json"));
 const GALLERY = protocols.flatMap(({ scenarios }) => scenarios.map(({ name }) => name));
 const MUTANTS = text(ROOT, "tools/xtask/mutants/counted.tsv").trim().split("\n");
 const FOLDS_A_SENDER = "multi-paxos/preempted-goes-on";
-const WITH_STORY = ["raft/figure-8-rule-off", "abd/no-write-back", "primary-backup/replica-lag", FOLDS_A_SENDER];
+const QUOTES_AN_ELSE = "script/late-cancel";
+const WITH_STORY = ["raft/figure-8-rule-off", "abd/no-write-back", "primary-backup/replica-lag", FOLDS_A_SENDER, QUOTES_AN_ELSE];
 const FORGETS_VOTE = "raft-log, disk voted_for";
 
 /** A failing run for a row of counted.tsv. The row has a link if the failure is hard to find. */
@@ -76,6 +77,7 @@ test("each rule refuses a doctored story", () => {
   refuses(link, /rule 3: .* is folded, but changes/, (steps) => steps.forEach((step) => (step.folded = true)));
   refuses(link, /rule 4: .* includes/, (steps) => (steps.at(-1).faults = steps.flatMap((step) => step.faults)));
   refuses(link, /rule 5: .* no effect/, (steps) => (steps.at(-1).line = steps.find((step) => step.line).line));
+  refuses(QUOTES_AN_ELSE, /rule 5: .* no effect/, (steps) => (steps[1].line.text = steps[1].line.text.split(" else")[0]));
   refuses("raft/vote-not-durable", /rule 5: .* not in the user's code/, (steps) => (steps[0].line = { number: 1, text: "term += 1" }));
   refuses(link, /rule 6: an event has its number[^]*does not name the step/, reword("of #12"));
   refuses(link, /rule 6: there is no step 99/, reword("of step 99"));

@@ -128,12 +128,16 @@ function* linesHadTheEffect({ steps }, run) {
   }
 }
 
+const elseBranch = (code) => code.split("} else")[1] ?? "";
+
 function hadEffect(line, step, run) {
   const event = run.events[step.event];
   const ran = run.details(event).match(new RegExp(`^ +line ${step.line.number} .*`, "m"))?.[0];
-  const code = step.line.text;
+  if (!ran) return false;
   const condition = line.match(/\bif (.*?) \{/)?.[1];
-  if (!ran || (ran.includes(`\`${condition}\` is false`) && !line.split("} else")[1]?.includes(code))) return false;
+  let code = step.line.text;
+  // After a false condition, only the part of the quote in the `else` branch has run.
+  if (ran.includes(`\`${condition}\` is false`) && !elseBranch(line).includes(code)) code = elseBranch(code);
   const assigns = ({ variable }) => new RegExp(`\\b${variable.match(/\w+/)}(\\[.*]|\\.\\w+)* [-+*]?= `).test(code);
   const sends = ({ type }) => new RegExp(`\\bsend ${type}\\b`).test(code);
   const replies = /\breply\b/.test(code) && run.events.some((it) => it.answers && run.made(event, it));
