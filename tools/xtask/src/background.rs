@@ -170,8 +170,7 @@ impl Build<'_> {
             return Ok(());
         }
         let start = Instant::now();
-        let kept = self.kept(part);
-        let is_first = !kept.is_dir();
+        let is_first = !self.kept(part).is_dir();
         let is_news = match part {
             Part::Manual => self.update_manual()?,
             Part::Example => {
@@ -185,13 +184,19 @@ impl Build<'_> {
                 is_first
             }
         };
-        self.in_site(|site| {
-            install(&kept, &part.destination(site)?, &site.join(MARKS).join("incoming"))?;
-            folders::write(&part.mark(site), "ready")
-        })?;
+        self.publish(part)?;
         if is_news {
             report::note(&format!("{} is ready after {}", part.title(), report::seconds(start.elapsed())));
         }
+        Ok(())
+    }
+
+    /// Copies the kept files of a part into the served site, and marks it as ready.
+    fn publish(&self, part: Part) -> Result<(), Failure> {
+        self.in_site(|site| {
+            install(&self.kept(part), &part.destination(site)?, &site.join(MARKS).join("incoming"))?;
+            folders::write(&part.mark(site), "ready")
+        })?;
         Ok(())
     }
 
@@ -210,6 +215,10 @@ impl Build<'_> {
         }
         if self.kept(Part::Manual).is_dir() {
             report::note("the manual's sources have changed; the old one is served until the new one is ready");
+            // The first manual may have been finished after this site was staged.
+            if self.in_site(|site| Ok(plain_pages::has_placeholders(site)))? == Some(true) {
+                self.publish(Part::Manual)?;
+            }
         }
         self.keep(Part::Manual, |folder| plain_pages::write_apart(self.project, &copy, folder))?;
         folders::write(&stamp_file, stamp)?;

@@ -65,6 +65,10 @@ pub fn add_placeholders(project: &Project, site: &Path) -> Result<(), Failure> {
     programs::run(&mut script(project, "placeholders.mjs", site)).map(drop)
 }
 
+pub fn has_placeholders(site: &Path) -> bool {
+    site.join("read/placeholder.js").exists()
+}
+
 /// A text that changes with the [`SOURCES`].
 pub fn stamp(project: &Project) -> Result<String, Failure> {
     let mut hasher = DefaultHasher::new();

@@ -20,7 +20,7 @@ use yew::prelude::*;
 
 const RETRY: Words = words("Try again", "重试");
 const RUNNING: Words = words("Running your program", "正在运行你的程序");
-const BUILDING_INTERPRETER: Words = words(
+pub(super) const BUILDING_INTERPRETER: Words = words(
     "The interpreter for this browser is still being built. Your program will start by itself in a few minutes.",
     "此浏览器所需的解释器仍在构建。几分钟后，你的程序会自动运行。",
 );

@@ -6,6 +6,7 @@ use crate::app::actions::editor::{code, program, script};
 use crate::app::actions::searches::retest;
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
+use crate::app::panels::editor::program::BUILDING_INTERPRETER;
 use crate::app::panels::editor::script_settings;
 use crate::app::panels::labs::origin::origin;
 use crate::app::panels::lessons::course::ways;
@@ -43,7 +44,7 @@ const CHANGED_PASSED: Words = words(
 
 pub(super) fn status(app: &App, state: &State) -> Html {
     let language = state.ui.language;
-    let verdict = cannot_run(app, state).or_else(|| of_check(app, state));
+    let verdict = cannot_run(app, state).or_else(|| awaited_interpreter(state)).or_else(|| of_check(app, state));
     let verdict = verdict.unwrap_or_else(|| of_edit(app, state));
     let errors = state.editor.file_error.iter().chain(state.open_lab.error());
     html! {
@@ -72,6 +73,12 @@ pub(super) fn cannot_run(app: &App, State { editor, .. }: &State) -> Option<Html
         }
         None => return None,
     })
+}
+
+/// Neither a run nor a check can go on until `trunk serve` has built the interpreter.
+fn awaited_interpreter(state: &State) -> Option<Html> {
+    let text = state.ui.language.of(BUILDING_INTERPRETER);
+    state.programs.awaits_interpreter().then(|| html! { <p data-outcome="waiting">{ text }</p> })
 }
 
 pub(super) fn warnings(app: &App, State { editor, .. }: &State) -> Html {
