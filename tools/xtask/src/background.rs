@@ -213,14 +213,17 @@ impl Build<'_> {
         if self.in_site(|site| release_folder::copy_page(site, &copy))?.is_none() {
             return Ok(false);
         }
+        // Until the figures are there, the kept manual fits no stamp.
+        folders::write(&stamp_file, "")?;
+        plain_pages::write_texts(self.project, &copy)?;
+        // After an edit, its author should not wait for the figures. The first manual has its placeholders until it is whole.
         if self.kept(Part::Manual).is_dir() {
-            report::note("the manual's sources have changed; the old one is served until the new one is ready");
-            // The first manual may have been finished after this site was staged.
-            if self.in_site(|site| Ok(plain_pages::has_placeholders(site)))? == Some(true) {
-                self.publish(Part::Manual)?;
-            }
+            self.keep(Part::Manual, |folder| plain_pages::copy(&copy, folder))?;
+            self.publish(Part::Manual)?;
+            report::note("the manual has its new text; its figures follow");
         }
-        self.keep(Part::Manual, |folder| plain_pages::write_apart(self.project, &copy, folder))?;
+        plain_pages::draw_figures(self.project, &copy)?;
+        self.keep(Part::Manual, |folder| plain_pages::copy(&copy, folder))?;
         folders::write(&stamp_file, stamp)?;
         remove(&copy)?;
         Ok(true)

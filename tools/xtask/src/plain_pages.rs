@@ -1,15 +1,16 @@
 //! Adds the plain pages to a site: the manual with its search, the lessons and the protocols, and their figures.
 
-use std::fs;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::Path;
 use std::process::Command;
 
-use crate::project::{Project, entries};
+use crate::project::Project;
 use crate::{Failure, folders, process, programs, release_folder};
 
-/// The first writes the pages, and the second draws their figures.
-const SCRIPTS: [&str; 2] = ["plain.mjs", "figures.mjs"];
+/// Writes the pages, with empty figures. It takes seconds.
+const TEXTS: &str = "plain.mjs";
+/// Draws the figures. It takes a minute or more.
+const FIGURES: &str = "figures.mjs";
 
 /// A served manual is written again when one of these changes. The protocols' code is not among them, so their texts, their
 /// figures and the sources may be older than the page.
@@ -32,7 +33,7 @@ fn script(project: &Project, name: &str, site: &Path) -> Command {
 }
 
 pub fn add_to_site(project: &Project, site: &Path, log: &Path) -> Result<(), Failure> {
-    SCRIPTS.iter().try_for_each(|name| process::succeed(script(project, name, site), log))?;
+    [TEXTS, FIGURES].iter().try_for_each(|name| process::succeed(script(project, name, site), log))?;
     let page = site.join("index.html");
     folders::write(&page, with_links(&folders::read(&page)?))
 }
@@ -45,16 +46,21 @@ pub fn with_links(html: &str) -> String {
     html.replacen(r#"<p hidden><a id="boot-read""#, r#"<p><a id="boot-read""#, 1)
 }
 
-/// Writes the plain pages of `site`, which has nothing but its page, and moves them to `folder`.
-pub fn write_apart(project: &Project, site: &Path, folder: &Path) -> Result<(), Failure> {
-    for name in SCRIPTS {
-        programs::run(&mut script(project, name, site))?;
-    }
-    let of_page = [site.join("index.html"), release_folder::of(site)?];
-    for name in entries(site)? {
+pub fn write_texts(project: &Project, site: &Path) -> Result<(), Failure> {
+    programs::run(&mut script(project, TEXTS, site)).map(drop)
+}
+
+pub fn draw_figures(project: &Project, site: &Path) -> Result<(), Failure> {
+    programs::run(&mut script(project, FIGURES, site)).map(drop)
+}
+
+/// Copies the plain pages of `site` to `folder`. The site has nothing else but its page.
+pub fn copy(site: &Path, folder: &Path) -> Result<(), Failure> {
+    let (page, release) = (site.join("index.html"), release_folder::of(site)?);
+    for name in folders::files(site)? {
         let path = site.join(&name);
-        if !of_page.contains(&path) {
-            fs::rename(&path, folder.join(name)).map_err(folders::failure(&path))?;
+        if path != page && !path.starts_with(&release) {
+            folders::copy_file(&path, &folder.join(name))?;
         }
     }
     Ok(())
@@ -63,10 +69,6 @@ pub fn write_apart(project: &Project, site: &Path, folder: &Path) -> Result<(), 
 /// Puts a page that says "The manual is being built" at the address of each plain page.
 pub fn add_placeholders(project: &Project, site: &Path) -> Result<(), Failure> {
     programs::run(&mut script(project, "placeholders.mjs", site)).map(drop)
-}
-
-pub fn has_placeholders(site: &Path) -> bool {
-    site.join("read/placeholder.js").exists()
 }
 
 /// A text that changes with the [`SOURCES`].
