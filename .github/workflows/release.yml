@@ -43,6 +43,7 @@ jobs:
       - uses: actions/checkout@v7
       - run: rustup toolchain install --no-self-update
       - run: cargo build --release --locked --package netsplit-cli
+        env: { RUSTFLAGS: "" } # without the passes of .cargo/config.toml
       - run: target/release/netsplit run raft/leader-crash --quiet
       - uses: actions/upload-artifact@v7
         with: { name: linux-x86_64, path: target/release/netsplit, if-no-files-found: error }

@@ -17,7 +17,7 @@ const THIRD = (1440 * 900) / 3;
 const LESSONS = readdirSync(join(RELEASE, "lessons")).map((file) => file.replace(".toml", ""));
 
 /** The sizes at which the cluster's own tests lay every scenario out: in the laboratory, for a room, on a telephone. */
-const [IN_LAB, IN_ROOM, ON_PHONE] = readFileSync(join(ROOT, "crates/draw/src/cluster/gallery_tests.rs"), "utf8")
+const [IN_LAB, IN_ROOM, ON_PHONE] = readFileSync(join(ROOT, "crates/draw/src/fixture.rs"), "utf8")
   .match(/const CANVASES.* = (.*);/)[1]
   .match(/\(.*?\)/g)
   .map((pair) => pair.match(/[\d.]+/g).map(Number));

@@ -4,6 +4,11 @@ use super::{Asked, Glance, Now};
 use netsplit_run::{Session, catalogue, file, open};
 use netsplit_sim::Time;
 
+/// The least canvas of the cluster in a window of 1440x900, in present mode at 1280x720, and on a telephone of 390x844.
+/// Present mode enlarges the canvas; its size is the one before that. tests/e2e/room.spec.mjs reads these sizes, and holds
+/// that the page gives the cluster that much.
+pub const CANVASES: [(f64, f64); 3] = [(840.0, 517.0), (578.0, 400.0), (390.0, 440.0)];
+
 /// A run of each protocol, played for a while. `more` is added to its scenario file.
 pub fn runs(more: &str, until_ms: u64) -> Vec<Box<dyn Session>> {
     let run = |name: &str| {

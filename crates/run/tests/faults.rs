@@ -14,7 +14,8 @@ const BY_HAND: &str = include_str!("files/by-hand.toml");
 
 /// The words in backticks at the start of the cells that begin the table rows of a section.
 fn first_column(page: &str, heading: &str) -> BTreeSet<String> {
-    let text = std::fs::read_to_string(format!("{}/../../docs/{page}", env!("CARGO_MANIFEST_DIR"))).expect("the page");
+    let text =
+        std::fs::read_to_string(format!("{}/../../../docs/{page}", env!("CARGO_MANIFEST_DIR"))).expect("the page");
     let section = text.split(heading).nth(1).and_then(|rest| rest.split("\n#").next()).expect("the section");
     let cells = section.lines().filter_map(|line| line.strip_prefix('|')?.split('|').next());
     let quoted = cells.flat_map(|cell| cell.split('`').skip(1).step_by(2));

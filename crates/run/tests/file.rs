@@ -208,7 +208,7 @@ fn a_file_that_is_too_long_is_not_read() {
 #[test]
 fn the_examples_of_the_reference_are_right() {
     let page =
-        std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/scenarios.md")).expect("the page");
+        std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../docs/scenarios.md")).expect("the page");
     let blocks: Vec<_> = page.split("```toml\n").skip(1).filter_map(|rest| rest.split("```").next()).collect();
     assert!(blocks.len() >= 6);
     for block in blocks {

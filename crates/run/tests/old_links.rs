@@ -1,5 +1,5 @@
 //! Links that people have sent each other open for ever: `links/v1.txt` holds some of every kind. New ones are
-//! appended by `NETSPLIT_BLESS=1 cargo test -p netsplit-run old_links`; what stands there is never changed.
+//! appended by `NETSPLIT_BLESS=1 cargo test -p netsplit-run-tests old_links`; what stands there is never changed.
 
 use netsplit_run::branches::Branches;
 use netsplit_run::by_hand::{make_move, possible_moves};
@@ -11,7 +11,7 @@ use std::fmt::Write;
 use std::path::PathBuf;
 
 fn path() -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/links/v1.txt")
+    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("links/v1.txt")
 }
 
 /// Name, then link, on lines of their own.

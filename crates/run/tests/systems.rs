@@ -175,7 +175,7 @@ fn the_schedule_of_a_bug_does_no_harm_without_it() {
 #[test]
 fn a_system_is_described_on_its_page_and_in_both_languages() {
     for system in SYSTEMS {
-        let path = format!("{}/../../docs/protocols/{}.md", env!("CARGO_MANIFEST_DIR"), system.name);
+        let path = format!("{}/../../../docs/protocols/{}.md", env!("CARGO_MANIFEST_DIR"), system.name);
         let page = std::fs::read_to_string(&path).expect(&path);
         let about = catalogue::about(system.name).expect("it is in the catalogue");
         let design = script::design(&Scenario::new(system.name)).expect("it reads");

@@ -12,11 +12,3 @@ pub fn grouped(number: u64) -> String {
     }
     text
 }
-
-#[cfg(test)]
-mod tests {
-    #[test]
-    fn thousands_are_told_apart() {
-        assert_eq!([0, 999, 1_000, 1_204_331].map(super::grouped), ["0", "999", "1,000", "1,204,331"]);
-    }
-}

@@ -3,9 +3,9 @@
 //! A first visit waits for the first of the program's parts (`parts.rs`). `www/boot.js` compiles that while it downloads. A lesson
 //! or a protocol's page is loaded when somebody opens it.
 
+use std::fs;
 use std::path::Path;
 use std::process::{Command, ExitCode};
-use std::{env, fs};
 
 use crate::compress::Effort;
 use crate::project::Project;
@@ -41,10 +41,7 @@ pub fn dist(project: &Project) -> Result<ExitCode, Failure> {
 
 /// The page without the feature `gallery`, so it loads the scenarios as a file.
 fn trunk_release(project: &Project) -> Command {
-    let mut build = project.command("trunk", &["build", "--release", "--no-default-features"]);
-    // Optimised code needs none of the passes of .cargo/config.toml, and they would make it larger.
-    build.env("RUSTFLAGS", env::var_os("RUSTFLAGS").unwrap_or_default());
-    build
+    project.optimising_command("trunk", &["build", "--release", "--no-default-features"])
 }
 
 /// Builds the site in `dist`, once [`NEEDS_OF_RELEASE`] are met.

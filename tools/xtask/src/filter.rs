@@ -51,7 +51,7 @@ mod tests {
         let of = |word| Vec::from_iter(packages(&project, word).expect("git is there"));
         assert_eq!(of("multi_paxos"), ["netsplit-consensus"]);
         assert_eq!(of("multi_paxos::tests::every"), ["netsplit-consensus"]);
-        assert_eq!(of("the_same_seed_gives_the_same_run"), ["netsplit-sim", "netsplit-sim-tests"]);
+        assert_eq!(of("raft_kv"), ["netsplit-raft", "netsplit-raft-tests"]);
         assert_eq!(of("chooses_the_crates"), ["xtask"]);
         assert!(of("commit").contains(&"netsplit-coordination".to_owned()));
         assert!(of("no_test_is_called_so").is_empty());

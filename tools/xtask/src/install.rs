@@ -47,7 +47,8 @@ pub fn install(project: &Project, root: Option<PathBuf>) -> Result<ExitCode, Fai
 /// Returns the path of the built command.
 fn build_command(project: &Project) -> Result<PathBuf, Failure> {
     let target = project.root.join(env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into()));
-    let mut build = project.command("cargo", &["build", "--profile", PROFILE, "--locked", "--package", "netsplit-cli"]);
+    let mut build =
+        project.optimising_command("cargo", &["build", "--profile", PROFILE, "--locked", "--package", "netsplit-cli"]);
     build.arg("--target-dir").arg(&target);
     process::succeed(build, &project.log("command"))?;
     Ok(target.join(PROFILE).join(COMMAND))

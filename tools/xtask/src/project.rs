@@ -62,6 +62,14 @@ impl Project {
         command
     }
 
+    /// A command that compiles optimised code. That needs none of the passes in .cargo/config.toml, which would make it larger.
+    pub fn optimising_command(&self, program: &str, args: &[&str]) -> Command {
+        let mut command = self.command(program, args);
+        // Even an empty variable replaces the flags of that file.
+        command.env("RUSTFLAGS", std::env::var_os("RUSTFLAGS").unwrap_or_default());
+        command
+    }
+
     /// The path of a program, as children will find it.
     pub fn which(&self, program: &str) -> Option<PathBuf> {
         find_in(&self.search_path(), program)

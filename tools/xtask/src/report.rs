@@ -159,10 +159,7 @@ mod tests {
         let line = |steps: &[&'static str], long_tests| left_out_line(&LeftOut { steps: steps.to_vec(), long_tests });
         assert_eq!(line(&[], false), "");
         assert_eq!(line(&["webkit"], false), "Left out: webkit.\n");
-        assert_eq!(
-            line(&["slow", "page"], true),
-            "Left out: slow, page (--all), and the long tests (--long).\n"
-        );
+        assert_eq!(line(&["slow", "page"], true), "Left out: slow, page (--all), and the long tests (--long).\n");
     }
 
     #[test]

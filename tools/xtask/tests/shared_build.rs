@@ -44,10 +44,16 @@ fn every_native_build_of_tests_shares_the_libraries() {
     // Macros and build scripts have copies of their own, which would hide a difference among the others.
     for edges in ["--edges=normal,build,dev", "--edges=normal,dev,no-proc-macro"] {
         let native = |choice: &[&str]| packages(&[&["--target=x86_64-unknown-linux-gnu", edges], choice].concat());
-        let with_wasmtime = native(&["--workspace", "--exclude=netsplit"]);
-        let optimised =
-            native(&["--no-default-features", "-pnetsplit-search", "-pnetsplit-exchange", "-pnetsplit-wasi"]);
-        let mut shared: BTreeSet<String> = optimised.iter().map(|package| name(package)).collect();
+        let with_wasmtime = native(&["--workspace", "--exclude=netsplit", "--exclude=netsplit-page"]);
+        let libraries = packages(&[
+            "--target=x86_64-unknown-linux-gnu",
+            &edges.replace(",dev", ""),
+            "--no-default-features",
+            "-pnetsplit-search",
+            "-pnetsplit-exchange",
+            "-pnetsplit-wasi",
+        ]);
+        let mut shared: BTreeSet<String> = libraries.iter().map(|package| name(package)).collect();
         shared.retain(|package| !package.starts_with("netsplit-wasi "));
         for tests in ["netsplit-consensus", "netsplit-search", "netsplit-twin"] {
             let alone = native(&["--no-default-features", "--package=workspace-hack", "--package", tests]);

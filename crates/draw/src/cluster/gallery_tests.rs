@@ -5,7 +5,7 @@ use super::cards::Form;
 use super::own_picture_tests::{own_picture_flaws, shown_kind};
 use super::*;
 use crate::Now;
-use crate::fixture::{glance, look};
+use crate::fixture::{CANVASES, glance, look};
 use crate::phrase::Phrase;
 use netsplit_analysis::moments::go_to_key_moment;
 use netsplit_protocols::picture::{PictureKind, first_value};
@@ -13,11 +13,6 @@ use netsplit_run::{Session, gallery, open_unhashed};
 use netsplit_sim::card::{Item, RowKind};
 use netsplit_sim::{Intervention, Time};
 use netsplit_teaching::lesson;
-
-/// The least canvas of the cluster in a window of 1440x900, in present mode at 1280x720, and on a telephone of 390x844.
-/// Present mode enlarges the canvas; its size is the one before that. tests/e2e/room.spec.mjs reads these sizes, and holds
-/// that the page gives the cluster that much.
-pub(super) const CANVASES: [(f64, f64); 3] = [(840.0, 517.0), (578.0, 400.0), (390.0, 440.0)];
 
 /// What is wrong with the picture of a run at its cursor.
 pub(super) fn flaws(session: &dyn Session, direction: &Direction) -> Vec<String> {

@@ -1,9 +1,9 @@
 //! Goes through lessons as the page does: nodes keep still, and the picture has the evidence for the text.
 
-use super::gallery_tests::{CANVASES, flaws, written};
+use super::gallery_tests::{flaws, written};
 use super::*;
 use crate::Now;
-use crate::fixture::glance;
+use crate::fixture::{CANVASES, glance};
 use crate::lesson_step::LessonStep;
 use netsplit_protocols::picture::PictureKind;
 use netsplit_run::Session;

@@ -1,8 +1,7 @@
 //! Lays out protocols' own pictures. gallery_tests.rs does so for every scenario that has one, with `own_picture_flaws`.
 
-use super::gallery_tests::CANVASES;
 use super::*;
-use crate::fixture::{glance, look};
+use crate::fixture::{CANVASES, glance, look};
 use crate::scene::Shape;
 use netsplit_analysis::moments::go_to_key_moment;
 use netsplit_analysis::picture::{Logs, PictureHistory, named_kind, of_kind, own, own_kind};

@@ -7,8 +7,6 @@ pub mod channel;
 pub mod circle;
 pub mod commit;
 pub mod disk_card;
-#[cfg(test)]
-mod echo;
 pub mod election;
 pub mod flood;
 pub mod ghost;

@@ -1,0 +1,6 @@
+//! The tests of this crate.
+
+mod number;
+mod sort;
+mod text;
+mod words;
