@@ -7,24 +7,28 @@ use netsplit_teaching::lesson::notes::{Note, Notes, place, read};
 use std::path::Path;
 
 /// The files of notes below a folder, each with the full name of the scenario that it lies beside.
-fn files(folder: &Path, found: &mut Vec<(String, Notes)>) {
+fn files(folder: &Path, found: &mut Vec<(String, String)>) {
     for path in std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()) {
         if path.is_dir() {
             files(&path, found);
         } else if folder.ends_with("notes") && path.extension().is_some_and(|it| it == "toml") {
             let protocol = folder.parent().unwrap().file_name().unwrap().to_string_lossy().replace('_', "-");
             let name = format!("{protocol}/{}", path.file_stem().unwrap().display());
-            let notes = read(&std::fs::read_to_string(&path).unwrap(), None);
-            let notes = notes.unwrap_or_else(|error| panic!("{name}: {error}"));
-            found.push((name, notes));
+            found.push((name, std::fs::read_to_string(&path).unwrap()));
         }
     }
 }
 
-pub fn all_notes() -> Vec<(String, Notes)> {
+/// The name and the text of every file of notes.
+pub fn note_files() -> Vec<(String, String)> {
     let mut found = Vec::new();
     files(&Path::new(env!("CARGO_MANIFEST_DIR")).join(".."), &mut found);
     found
+}
+
+/// This plays several runs, to learn the names that the notes' conditions may use.
+pub fn read_notes(name: &str, text: &str) -> Notes {
+    read(text, None).unwrap_or_else(|error| panic!("{name}: {error}"))
 }
 
 /// Returns whether the invariants hold up to the last note.
@@ -44,9 +48,18 @@ fn holds_to_end(scenario: &Scenario) -> bool {
 }
 
 #[test]
-fn exactly_these_have_notes_and_their_runs_show_every_one() {
-    let found = all_notes();
-    for (name, Notes { scenario, notes, with_rule, allowed, .. }) in &found {
+fn every_file_of_notes_fits_its_run_and_asks_a_question() {
+    let mut found = Vec::new();
+    for (name, text) in note_files() {
+        let notes = read_notes(&name, &text);
+        found.push((name, notes));
+    }
+    exactly_these_have_notes_and_their_runs_show_every_one(&found);
+    each_asks_a_question_of_its_own_answers_it_and_leads_to_another(&found);
+}
+
+fn exactly_these_have_notes_and_their_runs_show_every_one(found: &[(String, Notes)]) {
+    for (name, Notes { scenario, notes, with_rule, allowed, .. }) in found {
         assert!(scenario.name == *name && best_scenarios::has_notes(scenario), "{name}");
         assert!((2..=6).contains(&notes.len()), "{name}");
         let holds = assert_shown(name, scenario, notes);
@@ -67,11 +80,9 @@ fn exactly_these_have_notes_and_their_runs_show_every_one() {
     }
 }
 
-#[test]
-fn each_asks_a_question_of_its_own_answers_it_and_leads_to_another() {
-    let found = all_notes();
+fn each_asks_a_question_of_its_own_answers_it_and_leads_to_another(found: &[(String, Notes)]) {
     let next_of = |name: &str| found.iter().find(|(it, _)| it == name).map(|(_, file)| file.next.as_deref());
-    for (name, Notes { question, answer, next, .. }) in &found {
+    for (name, Notes { question, answer, next, .. }) in found {
         let (question, answer) = question.as_ref().zip(answer.as_ref()).expect(name);
         assert!(question.en.ends_with('?') && question.zh.ends_with('？') && answer.en != answer.zh, "{name}");
         for (other, file) in found.iter().filter(|(other, _)| other != name) {

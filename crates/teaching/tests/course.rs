@@ -1,6 +1,6 @@
 //! Netsplit's course has a place for everything that teaches, and the glossary has the terms that its chapters define.
 
-use crate::best_scenarios::all_notes;
+use crate::best_scenarios::{note_files, read_notes};
 use netsplit_run::chapter::{Figure, Part, Reading};
 use netsplit_run::file::parse_reading;
 use netsplit_run::{Capabilities, catalogue, file, lab};
@@ -34,7 +34,7 @@ fn it_lists_every_lesson_puzzle_theory_page_lab_and_kind_of_problem_once_and_els
     for address in wanted {
         items.remove(items.iter().position(|item| *item == address).unwrap_or_else(|| panic!("{address} is missing")));
     }
-    for (run, _) in all_notes() {
+    for (run, _) in note_files() {
         if let Some(place) = items.iter().position(|item| *item == run) {
             items.remove(place);
         }
@@ -95,13 +95,12 @@ fn every_article_has_one_chapter_and_knows_its_lessons() {
 
 #[test]
 fn a_reading_is_translated_and_has_figures_and_articles_that_exist_and_no_figure_is_left_over() {
-    let notes = all_notes();
+    let notes = note_files();
     let mut own = Vec::new();
     for file in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/course/figures")).unwrap() {
         let path = file.unwrap().path();
-        let read = netsplit_teaching::lesson::notes::read(&std::fs::read_to_string(&path).unwrap(), None);
         let name = path.file_stem().unwrap().display().to_string();
-        own.push((name, read.unwrap_or_else(|error| panic!("{}: {error}", path.display()))));
+        own.push((name, std::fs::read_to_string(&path).unwrap()));
     }
     let mut unused = Vec::from_iter(own.iter().map(|(name, _)| name.clone()));
     for (name, reading) in readings() {
@@ -111,7 +110,9 @@ fn a_reading_is_translated_and_has_figures_and_articles_that_exist_and_no_figure
                 Figure::Gallery(scenario) => (&notes, scenario),
                 Figure::Own(file) => (&own, file),
             };
-            let shown = files.iter().find(|(run, _)| run == wanted).and_then(|(_, file)| file.notes.get(*note));
+            let (_, written) = files.iter().find(|(run, _)| run == wanted).expect(wanted);
+            let file = read_notes(wanted, written);
+            let shown = file.notes.get(*note);
             assert!(shown.is_some_and(|it| it.step.text.en != it.step.text.zh), "{name}: {figure:?}");
             unused.retain(|file| file != wanted);
             for target in [&text.en, &text.zh].into_iter().flat_map(|text| text.split("](").skip(1)) {

@@ -1,6 +1,6 @@
 //! The gallery's search finds what people type, and puts it near the top.
 
-use crate::best_scenarios::all_notes;
+use crate::best_scenarios::note_files;
 use netsplit_teaching::address::Address;
 use netsplit_teaching::questions::QuestionIndex;
 use std::sync::LazyLock;
@@ -9,13 +9,13 @@ use std::sync::LazyLock;
 const IN_VIEW: usize = 3;
 
 static INDEX: LazyLock<QuestionIndex> = LazyLock::new(|| {
-    let notes = all_notes();
+    let notes = note_files();
     QuestionIndex::new(&|address| match address {
         Address::Lab(_) => {
             let path = format!("{}/../../www/{}", env!("CARGO_MANIFEST_DIR"), address.built_in_file()?);
             Some(&*std::fs::read_to_string(path).unwrap().leak())
         }
-        Address::Scenario(name) => notes.iter().find(|(run, _)| run == name).map(|(_, file)| &*file.text),
+        Address::Scenario(name) => notes.iter().find(|(run, _)| run == name).map(|(_, text)| text.as_str()),
         _ => address.built_in_text(),
     })
 });

@@ -202,6 +202,7 @@ fn groups() -> impl Strategy<Value = Vec<Vec<Target>>> {
     )
 }
 
+/// Boxed, as the other large strategies are. Their trees of values would overflow a test's stack.
 fn intervention() -> impl Strategy<Value = Intervention<Tree>> {
     let offset = -3_600_000_000_000..=3_600_000_000_000i64;
     let at_node = prop_oneof![
@@ -232,21 +233,23 @@ fn intervention() -> impl Strategy<Value = Intervention<Tree>> {
         message().prop_map(Intervention::Damage),
         (message(), span()).prop_map(|(name, by)| Intervention::Delay(name, by)),
     ];
-    prop_oneof![at_node, at_link]
+    prop_oneof![at_node, at_link].boxed()
 }
 
 fn planned() -> impl Strategy<Value = Planned<Tree>> {
     let after = prop_oneof![3 => Just(0), 1 => any::<u32>()];
-    (time(), after, intervention()).prop_map(|(at, after, what)| Planned { when: Moment { at, after }, what })
+    (time(), after, intervention()).prop_map(|(at, after, what)| Planned { when: Moment { at, after }, what }).boxed()
 }
 
 fn workload() -> impl Strategy<Value = Workload> {
     let patience = prop_oneof![Just(None), span().prop_map(|span| Some(span.max(Span(1))))];
     let who = (target(), patience);
-    (who, time(), time(), 1..1_000u32, 0..5u32, vec(op(), 1..3)).prop_map(|((at, patience), a, b, keys, skew, ops)| {
-        let (from, until) = (a.min(b), a.max(b));
-        Workload { at, from, until, every: Span::secs(1), patience, ops, keys, skew }
-    })
+    (who, time(), time(), 1..1_000u32, 0..5u32, vec(op(), 1..3))
+        .prop_map(|((at, patience), a, b, keys, skew, ops)| {
+            let (from, until) = (a.min(b), a.max(b));
+            Workload { at, from, until, every: Span::secs(1), patience, ops, keys, skew }
+        })
+        .boxed()
 }
 
 fn expectation() -> impl Strategy<Value = Expectation> {
@@ -261,4 +264,5 @@ fn expectation() -> impl Strategy<Value = Expectation> {
             most: a.max(b)
         }),
     ]
+    .boxed()
 }
