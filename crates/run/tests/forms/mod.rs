@@ -24,27 +24,29 @@ pub fn scenario() -> impl Strategy<Value = Scenario> {
     let network = (topology(), link(), timing(), special(), any::<bool>());
     let rest = (vec(planned(), 0..12), vec(workload(), 0..3), vec(expectation(), 0..3));
     let parts = (4u16..9, 0u16..3, btree_map("[a-z-]{1,8}", tree(), 0..3));
-    (words, times, network, parts, rest).prop_map(|(words, times, network, parts, rest)| Scenario {
-        name: words.0.clone(),
-        prose: Prose { title: words.0.clone(), watch: words.0.clone() },
-        prose_zh: words.1.map(|title| Prose { title, watch: String::new() }),
-        seed: words.2,
-        until: Time(times.0),
-        pace: times.1 + Span(1),
-        nodes: [("server".to_owned(), parts.0), ("client".to_owned(), parts.1)].into(),
-        config: parts.2,
-        bugs: words.3,
-        topology: network.0,
-        link: network.1,
-        timing: network.2,
-        special: network.3,
-        disk: times.2,
-        disk_lies: network.4,
-        timeline: rest.0,
-        workload: rest.1,
-        expect: rest.2,
-        ..Scenario::new("raft")
-    })
+    (words, times, network, parts, rest)
+        .prop_map(|(words, times, network, parts, rest)| Scenario {
+            name: words.0.clone(),
+            prose: Prose { title: words.0.clone(), watch: words.0.clone() },
+            prose_zh: words.1.map(|title| Prose { title, watch: String::new() }),
+            seed: words.2,
+            until: Time(times.0),
+            pace: times.1 + Span(1),
+            nodes: [("server".to_owned(), parts.0), ("client".to_owned(), parts.1)].into(),
+            config: parts.2,
+            bugs: words.3,
+            topology: network.0,
+            link: network.1,
+            timing: network.2,
+            special: network.3,
+            disk: times.2,
+            disk_lies: network.4,
+            timeline: rest.0,
+            workload: rest.1,
+            expect: rest.2,
+            ..Scenario::new("raft")
+        })
+        .boxed()
 }
 
 pub fn full_link() -> impl Strategy<Value = FullLink> {
@@ -69,16 +71,16 @@ fn view() -> impl Strategy<Value = View> {
     });
     let places = vec((node(), any::<u16>(), any::<u16>()), 0..4);
     let picture = option::of(select(PictureKind::ALL));
-    (option::of(selection()), panels, picture, any::<bool>(), option::of(0..0xffff_u32), places).prop_map(
-        |(selection, panels, picture, is_reading, compared, places)| View {
+    (option::of(selection()), panels, picture, any::<bool>(), option::of(0..0xffff_u32), places)
+        .prop_map(|(selection, panels, picture, is_reading, compared, places)| View {
             selection,
             panels,
             picture,
             is_reading,
             compared,
             places,
-        },
-    )
+        })
+        .boxed()
 }
 
 fn selection() -> impl Strategy<Value = Selection> {
@@ -112,7 +114,7 @@ fn two_nodes() -> impl Strategy<Value = (NodeId, NodeId)> {
 
 fn target() -> impl Strategy<Value = Target> {
     let role = prop_oneof![Just("leader"), Just("follower"), Just("down")];
-    prop_oneof![node().prop_map(Target::Node), role.prop_map(|role| Target::Role(role.to_owned()))]
+    prop_oneof![node().prop_map(Target::Node), role.prop_map(|role| Target::Role(role.to_owned()))].boxed()
 }
 
 fn ratio() -> impl Strategy<Value = Ratio> {
@@ -128,6 +130,7 @@ fn latency() -> impl Strategy<Value = Latency> {
         (span(), span()).prop_map(|(least, mean)| Latency::Exponential(least, mean)),
         ordered().prop_map(|(least, most)| Latency::HeavyTail(least, most)),
     ]
+    .boxed()
 }
 
 fn link() -> impl Strategy<Value = Link> {
@@ -136,6 +139,7 @@ fn link() -> impl Strategy<Value = Link> {
         (latency(), ratio(), ratio(), ratio(), any::<bool>())
             .prop_map(|(latency, loss, duplicate, reorder, fifo)| Link { latency, loss, duplicate, reorder, fifo }),
     ]
+    .boxed()
 }
 
 fn special() -> impl Strategy<Value = Vec<(NodeId, NodeId, Link)>> {
@@ -154,6 +158,7 @@ fn topology() -> impl Strategy<Value = Topology> {
         (1..2_000u16).prop_map(Topology::Random),
         vec(two_nodes(), 0..4).prop_map(Topology::Edges),
     ]
+    .boxed()
 }
 
 fn timing() -> impl Strategy<Value = Timing> {
