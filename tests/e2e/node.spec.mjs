@@ -40,7 +40,10 @@ function real(bin) {
 
 const probing = (probes) => written({ "probe.cjs": text("probe.cjs"), "probes.json": JSON.stringify(probes) });
 
-test("each probe has the outcome that it has under Node.js", POSIX, () => {
+test("each probe has the outcome that it has under Node.js", POSIX, (t) => {
+  // This run is long enough to repay compiling QuickJS.
+  process.env.NETSPLIT_ENGINE = "wasmtime";
+  t.after(() => (process.env.NETSPLIT_ENGINE = "wasmi"));
   const bin = probing(text("probes.txt").match(/^[^#\n].*/gm).map((line) => line.split(/ ?;; /)));
   const [ours, theirs] = [simulated(bin), real(bin)];
   assert.equal(theirs.at(-1), "done", theirs.slice(-20).join("\n"));

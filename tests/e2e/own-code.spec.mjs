@@ -78,28 +78,31 @@ test("a friend's code and its levels count only once it is taken, and the versio
   assert.deepEqual(errors, []);
 });
 
-test("a check begins with the run that failed last, also after a reload", async () => {
-  const { page } = await open("#script/broadcast", CALM);
+/** A teacher's link to an exercise for two nodes. */
+function exercise(t, script, exam) {
+  const folder = mkdtempSync(join(tmpdir(), "netsplit-exercise-"));
+  t.after(() => rmSync(folder, { recursive: true }));
+  const file = join(folder, "hello.toml");
+  writeFileSync(file, `title = "Hello"\nnodes = { node = 2 }\nprotocol.script = ${JSON.stringify(script)}\nconfig.exam = ${JSON.stringify(exam)}`);
+  return netsplit("link", file).trim();
+}
+
+test("a check begins with the run that failed last, also after a reload", async (t) => {
+  const exam = 'level\nlevel crash\ninvariant once { for n in nodes { if n.starts > 1 { fail "restarted" } } }';
+  const { page } = await open(`#${exercise(t, "disk starts = 0\non start { starts += 1 }\n", exam)}`, { ...CALM, panels: true });
   await click(page, "examine");
-  await passed(page, 2);
+  await passed(page, 1);
   await type(page, `${await codeOf(page)}// not mended`);
   await page.reload();
-  await passed(page, 2);
+  await passed(page, 1);
   await click(page, "examine");
   await passed(page, 0);
   await click(page, "examine");
-  await passed(page, 2);
+  await passed(page, 1);
 });
 
 test("two teachers' links to exercises with one title keep their own code", async (t) => {
-  const folder = mkdtempSync(join(tmpdir(), "netsplit-namesakes-"));
-  t.after(() => rmSync(folder, { recursive: true }));
-  const [first, second] = ["lost", "crash"].map((fault) => {
-    const file = join(folder, `${fault}.toml`);
-    const exam = `level ${fault}\\ninvariant anything { }`;
-    writeFileSync(file, `title = "Hello"\nnodes = { node = 2 }\nprotocol.script = "disk ${fault}_seen = false"\nconfig.exam = "${exam}"`);
-    return netsplit("link", file).trim();
-  });
+  const [first, second] = ["lost", "crash"].map((fault) => exercise(t, `disk ${fault}_seen = false`, `level ${fault}\ninvariant anything { }`));
   const { page, errors } = await open(`#${first}`, { ...CALM, panels: true });
   await setCode(page, "disk mine = true");
   await go(page, second);
