@@ -12,6 +12,12 @@ import { NAMES, SOLUTIONS, fileOf, graded, solutionIn, temporary, text, written 
 
 const { open } = lab();
 
+/** Interprets JavaScript during one test. For short runs, that is faster than compiling QuickJS at each call of the command. */
+function interpret(t) {
+  process.env.NETSPLIT_ENGINE = "wasmi";
+  t.after(() => delete process.env.NETSPLIT_ENGINE);
+}
+
 test("the site lists every lab, in both languages and without its solutions", () => {
   assert.deepEqual([...fileOf("course").matchAll(/"lab\/(.*?)"/g)].map(([, name]) => name).sort(), NAMES.toSorted());
   assert.deepEqual(readdirSync(join(RELEASE, "labs")).sort(), [...NAMES.map((name) => `${name}.toml`), "course.toml", "v1", "v2", "v3", "v4"].sort());
@@ -28,7 +34,8 @@ test("a task that says that files survive shows how to write one", () => {
   for (const task of tasks) assert.match(task, /import fs from "node:fs";[^`]*`.*`[^`]*fs\.writeFileSync\(/);
 });
 
-test("a test has options for elections, Raft's rules and a majority's service, and a fault can name the leader", () => {
+test("a test has options for elections, Raft's rules and a majority's service, and a fault can name the leader", (t) => {
+  interpret(t);
   const tested = (path, flags) => JSON.parse(netsplit("test", "--json", "--simulate", "--bin", path, "--recovery", "1", "--latency", "20", ...flags.split(" ")));
   const shows = (state) => written("node.mjs", `import { node, on, reply, show } from "./maelstrom.mjs";
     on("init", () => show(${state}));
@@ -48,7 +55,8 @@ test("a test has options for elections, Raft's rules and a majority's service, a
   assert.match(netsplit("run", crashed), /n2 +CRASH/);
 });
 
-test("a teacher's lab has invariants and requests of its own, and a story names the handler of such a request", () => {
+test("a teacher's lab has invariants and requests of its own, and a story names the handler of such a request", (t) => {
+  interpret(t);
   const bank = text(ROOT, "docs/invariants.md").match(/```js\n([^]*?)```/)[1];
   const fixed = bank.replace("balance -= amount;", "").replace(/send\(to.*/, "{ balance -= amount; $& }");
   const mine = written("bank.toml", `title = "Bank"
@@ -64,8 +72,11 @@ test("a teacher's lab has invariants and requests of its own, and a story names 
   assert.match(netsplit("why", grades[0].link), /gets the request `pay [^#]* on pay, line 5/);
 });
 
-test("a teacher's lab grades programs, saved runs and links, and says what is none", () => {
-  const mine = written("mine.toml", text(ROOT, "docs/labs.md").match(/```toml\n([^]*?)```/)[1].replace("g-set", "broadcast"));
+test("a teacher's lab grades programs, saved runs and links, and says what is none", (t) => {
+  interpret(t);
+  const documented = text(ROOT, "docs/labs.md").match(/```toml\n([^]*?)```/)[1];
+  const withFewRuns = documented.replace("runs = 5", "runs = 3").replace("[[level]]", "$&\nruns = 1");
+  const mine = written("mine.toml", withFewRuns.replace("g-set", "broadcast"));
   const [wasm, saved] = [join(RELEASE, "programs/broadcast.wasm"), join(temporary, "run.netsplit")];
   const example = join(ROOT, "examples/programs/javascript/broadcast.mjs");
   netsplit("test", "-w", "broadcast", "--time-limit", "1", "--simulate", "--bin", example, "--save", saved);
