@@ -40,6 +40,7 @@ test("a lease that is cut short is excused, and one that is too long is not", as
   await page.locator(".story-banner .excuse").waitFor();
   assert.deepEqual(await violations(page), []);
   assert.deepEqual(errors, []);
+  await page.close();
   const wrong = await play(withLease("200ms"), '[data-timer="expiry"]');
   await wrong.page.locator(".story-banner").waitFor();
   assert.equal(await wrong.page.locator(".excuse").count(), 0);

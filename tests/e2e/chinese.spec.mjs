@@ -37,9 +37,7 @@ function gatherTexts() {
 /** Opens each address, lets `use` work there, and lists the English sentences that have appeared. */
 async function englishIn(addresses, use, locale = "zh-CN") {
   const { page, url } = await open("", { locale, reducedMotion: "reduce" });
-  await page.addInitScript(gatherTexts);
-  await page.reload();
-  await started(page);
+  await page.evaluate(gatherTexts);
   const found = [];
   for (const address of addresses) {
     await page.evaluate(() => window.texts.clear());

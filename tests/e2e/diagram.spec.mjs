@@ -140,17 +140,22 @@ test("what the diagram shows is dragged along the time line", async () => {
   await play(page, 300);
   const line = await page.locator("#timeline").boundingBox();
   const y = line.y + line.height - 8;
-  const pointing = () => page.locator("#timeline").evaluate((element) => element.classList.contains("pointing"));
-  // Marks are narrower than what the diagram shows.
-  let [x, wide] = [line.x + 12, 0];
-  for (; x < line.x + line.width && wide < 5; x += 4) {
-    await page.mouse.move(x, y);
-    wide = (await pointing()) ? wide + 1 : 0;
-  }
+  await settled(page);
+  const x = await page.locator("#timeline").evaluate((canvas, y) => {
+    const { left, right } = canvas.getBoundingClientRect();
+    // Marks are narrower than what the diagram shows.
+    let [x, wide] = [left + 12, 0];
+    for (; x < right && wide < 5; x += 4) {
+      canvas.dispatchEvent(new PointerEvent("pointermove", { clientX: x, clientY: y, bubbles: true }));
+      wide = canvas.classList.contains("pointing") ? wide + 1 : 0;
+    }
+    return x - 4;
+  }, y);
+  await page.mouse.move(x, y);
   const before = await picture(page, canvas(page));
   const events = await page.locator(".lab").getAttribute("data-events");
   await page.mouse.down();
-  await page.mouse.move(x + 80, y, { steps: 4 });
+  await page.mouse.move(x + 84, y, { steps: 4 });
   await page.mouse.up();
   await repainted(page, canvas(page), before);
   await becomes(() => page.locator(".lab").getAttribute("data-events"), events, "the moment stays");

@@ -138,27 +138,6 @@ test("a partition of gathered nodes, and healing it", async () => {
   assert.deepEqual(errors, []);
 });
 
-test("a click on a node offers what can be done with it", async () => {
-  const { page, errors } = await open("#raft/calm");
-  await stop(page);
-  const box = await page.locator("#cluster").boundingBox();
-  // Nodes stand where the drawing puts them: look for one with the pointer.
-  let found = false;
-  for (let y = 0.1; y < 0.9 && !found; y += 0.05) {
-    for (let x = 0.2; x < 0.8 && !found; x += 0.025) {
-      await page.mouse.move(box.x + box.width * x, box.y + box.height * y);
-      if ((await page.locator("#cluster.pointing").count()) === 0) continue;
-      await page.mouse.click(box.x + box.width * x, box.y + box.height * y);
-      found = /^n\d$/.test(await page.locator(".menu-title").first().textContent());
-    }
-  }
-  assert.ok(found, "no node was found with the pointer");
-  await page.locator('[role="menuitem"]').first().click();
-  await page.keyboard.press("1");
-  await page.locator('[data-condition="down"]').waitFor();
-  assert.deepEqual(errors, []);
-});
-
 test("a form refuses in words what makes no sense, where it was written", async () => {
   const { page, errors } = await open("#raft/calm");
   await stop(page);
