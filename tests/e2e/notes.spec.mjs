@@ -79,3 +79,13 @@ test("on a phone, the story and the figure take turns", async () => {
   await becomes(async () => (await page.locator("#cluster").boundingBox())?.height, (height) => height > 350);
   assert.deepEqual(errors, []);
 });
+
+test("the narration follows a run that plays on after a violation", async () => {
+  const { page, errors } = await open("#raft/vote-not-durable");
+  await faster(page);
+  await stands(page, { verdict: "violated", playing: "false" });
+  await page.locator('[data-action="play"]').click();
+  await stands(page, { time: "300000000" });
+  await becomes(() => page.locator(".narration").innerText(), (told) => !/leads/.test(told));
+  assert.deepEqual(errors, []);
+});
