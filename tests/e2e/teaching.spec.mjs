@@ -10,8 +10,11 @@ import { launch } from "./browser.mjs";
 import { buildScenario } from "./builder.mjs";
 import { netsplit } from "./command.mjs";
 import { GALLERY_FILE, codeOf, setCode, showShorter } from "./editor.mjs";
-import { DIST, becomes, copyLink, faster, openPage, run, stands, started } from "./lab.mjs";
+import { DIST, becomes, copyLink, faster, lab, openPage, run, stands, started } from "./lab.mjs";
 import { serve } from "./server.mjs";
+
+const { open } = lab();
+const CALM = { reducedMotion: "reduce" };
 
 const STEPS = `
 [[step]]
@@ -80,10 +83,18 @@ before(async () => {
 });
 after(() => Promise.all([browser?.close(), site?.close(), elsewhere?.close()]));
 
-/** Opens a whole address, or one of the site, in a browser that has never been there. */
-async function visit(t, address, options) {
-  const permissions = ["clipboard-read", "clipboard-write"];
-  const opened = await openPage(browser, new URL(address, site.url).href, { permissions, ...options });
+/** Opens the page beside the teacher's files, with empty storage. */
+function visit(fragment, options) {
+  const answer = (asked) => {
+    const body = files.get(decodeURIComponent(asked.request().url()).split("/lab/netsplit/")[1]);
+    return body ? asked.fulfill({ body }) : asked.fallback();
+  };
+  return open(fragment, { route: [/\.(toml|script)$/, answer], permissions: ["clipboard-read", "clipboard-write"], panels: false, ...options });
+}
+
+/** The same from a real host, for the tests of caches, redirects and slow files. The page must compile its program again. */
+async function visitHost(t, fragment, options) {
+  const opened = await openPage(browser, site.url + fragment, options);
   t.after(() => opened.context.close());
   await started(opened.page);
   return opened;
@@ -127,8 +138,8 @@ async function exerciseCard(page) {
   return page.locator(".course-item", { hasText: "Say hello" }).innerText();
 }
 
-test("a scenario is built and becomes a lesson, whose link opens at its step anywhere", async (t) => {
-  const { page, errors } = await visit(t, "");
+test("a scenario is built and becomes a lesson, whose link opens at its step anywhere", async () => {
+  const { page, errors } = await visit("#ping/hello");
   await buildScenario(page, { protocol: "raft", nodes: { server: 7 }, loss: "5", sites: 3, title: "Three sites" });
   await openFileTab(page);
   await page.getByRole("button", { name: "Make it a lesson" }).click();
@@ -139,7 +150,14 @@ test("a scenario is built and becomes a lesson, whose link opens at its step any
   const [link, { hash }] = [await copyLink(page), await run(page)];
   assert.match(netsplit("lesson", link), /^Three sites:[^]*\n3\. at .*The end/);
 
-  const student = await visit(t, link);
+  // The author changes a word, and stays at the step.
+  await page.getByRole("button", { name: "Change the text of this lesson" }).click();
+  await runFile(page, (text) => text.replace("**four**", "enough"));
+  await page.locator('[data-lesson][data-step="2"]', { hasText: "It has enough votes" }).waitFor();
+  assert.notEqual(await copyLink(page), link);
+  await page.close();
+
+  const student = await visit(new URL(link).hash);
   await atStep(student.page, 2);
   await student.page.reload();
   await atStep(student.page, 2);
@@ -149,35 +167,25 @@ test("a scenario is built and becomes a lesson, whose link opens at its step any
   assert.equal(await text.locator("li").count(), 2);
   assert.deepEqual(await text.locator("a, img").evaluateAll((all) => all.map((it) => it.href)), ["https://raft.github.io/"]);
   assert.deepEqual(await violations(student.page), []);
+  await student.page.close();
 
-  // The author changes a word, and stays at the step.
-  await page.getByRole("button", { name: "Change the text of this lesson" }).click();
-  await runFile(page, (text) => text.replace("**four**", "enough"));
-  await page.locator('[data-lesson][data-step="2"]', { hasText: "It has enough votes" }).waitFor();
-  assert.notEqual(await copyLink(page), link);
-
-  const embedded = await visit(t, `?embed#${netsplit("link", link).trim()}`, { viewport: { width: 640, height: 420 } });
+  const embedded = await visit(`?embed#${netsplit("link", link).trim()}`, { viewport: { width: 640, height: 420 } });
   await embedded.page.locator('.lab[data-bare] [data-lesson][data-step="2"]').waitFor();
   assert.deepEqual([...errors, ...student.errors, ...embedded.errors], []);
 });
 
 test("three students solve an exercise, and the command gives the grades and the failing run of the page", async (t) => {
   const address = "#file/week%201/hello.toml";
-  const ada = await visit(t, address);
-  await ada.page.locator(".exercise").waitFor();
-  assert.equal(await solve(ada.page, SOLVED), 2);
-  assert.equal(await ada.page.locator(".exercise-origin").count(), 0);
-  const links = { Ada: await copyLink(ada.page) };
-
-  const bo = await visit(t, address);
+  const bo = await visit(address, CALM);
   await bo.page.locator(".exercise").waitFor();
   assert.equal(await solve(bo.page, `// Once is enough.\n${FIRST}`), 1);
   await showShorter(bo.page);
-  links.Bo = await copyLink(bo.page);
+  const links = { Bo: await copyLink(bo.page) };
   const failing = await stands(bo.page, { verdict: "violated" });
+  await bo.page.close();
 
   // Cy changes the exam. The page says so, and the teacher's exam counts.
-  const cy = await visit(t, address);
+  const cy = await visit(address, CALM);
   await cy.page.locator(".exercise").waitFor();
   await openFileTab(cy.page);
   await runFile(cy.page, (text) => text.replace("for node in nodes", "for node in []"));
@@ -186,25 +194,33 @@ test("three students solve an exercise, and the command gives the grades and the
   assert.doesNotMatch(await cy.page.locator(".editor-foot").innerText(), /All levels are passed/);
   assert.deepEqual(await violations(cy.page), []);
   links.Cy = await copyLink(cy.page);
+  assert.deepEqual([...bo.errors, ...cy.errors], []);
+  assert.match(await exerciseCard(cy.page), /0 of 2 levels$/, "a changed exam is no version of the original");
+  await cy.page.close();
+
+  const ada = await visit(address, CALM);
+  await ada.page.locator(".exercise").waitFor();
+  assert.equal(await solve(ada.page, SOLVED), 2);
+  assert.equal(await ada.page.locator(".exercise-origin").count(), 0);
+  links.Ada = await copyLink(ada.page);
 
   const folder = mkdtempSync(join(tmpdir(), "netsplit-class-"));
   t.after(() => rmSync(folder, { recursive: true }));
   const rows = Object.entries(links).map(([name, link]) => `2026/01/05,${name},${link}\r\n`);
   const written = { "hello.toml": EXERCISE, "hello.script": FIRST, "form.csv": `Timestamp,Name,Link\r\n${rows.join("")}` };
   for (const [name, text] of Object.entries(written)) writeFileSync(join(folder, name), text);
-  const printed = netsplit("grade", join(folder, "hello.toml"), join(folder, "form.csv"), "--json", "--site", site.url);
+  const printed = netsplit("grade", join(folder, "hello.toml"), join(folder, "form.csv"), "--json", "--site", ada.url);
   const grades = printed.trim().split("\n").map((line) => JSON.parse(line));
-  assert.deepEqual(grades.map(({ name, passed }) => [name, passed]), [["Ada", 2], ["Bo", 1], ["Cy", 1]]);
-  await ada.page.goto(grades[1].link);
+  assert.deepEqual(grades.map(({ name, passed }) => [name, passed]), [["Bo", 1], ["Cy", 1], ["Ada", 2]]);
+  await ada.page.goto(grades[0].link);
   await stands(ada.page, { verdict: "violated", standing: "verified", hash: failing.hash });
-  assert.deepEqual([...ada.errors, ...bo.errors, ...cy.errors], []);
-  assert.match(await exerciseCard(cy.page), /0 of 2 levels$/, "a changed exam is no version of the original");
+  assert.deepEqual(ada.errors, []);
 });
 
-test("an exercise of the gallery says what was weakened, and leads back to its original", async (t) => {
+test("an exercise of the gallery says what was weakened, and leads back to its original", async () => {
   const original = netsplit("show", "script/broadcast");
   const fewer = (text) => text.replace("[config]", "[nodes]\nnode = 4\n\n[config]");
-  const { page } = await visit(t, "#script/broadcast");
+  const { page } = await visit("#script/broadcast", CALM);
   for (const [text, said] of [
     [fewer(original), /The check uses the original/],
     [fewer(original).replace(/^name = .*/m, ""), /not the original.*nodes, network/],
@@ -221,7 +237,7 @@ test("an exercise of the gallery says what was weakened, and leads back to its o
 });
 
 test("a course lists its files in order, keeps the progress, and shows a changed file at once", async (t) => {
-  const { page } = await visit(t, "#file/course.toml", { offline: true });
+  const { page } = await visitHost(t, "#file/course.toml", { offline: true });
   const list = page.locator(".course");
   await becomes(() => list.locator("li").allInnerTexts(), (items) => items.length === 5);
   assert.match(await list.innerText(), /0 of 4 done[^]*Who leads\?[^]*Say hello[^]*0 of 2 levels[^]*missing\.toml: there is no such file/);
@@ -245,11 +261,11 @@ test("a course lists its files in order, keeps the progress, and shows a changed
   await becomes(() => list.innerText(), /2 of 4 done[^]*Who leads now\?/);
 });
 
-test("a link and a file with a space have their place in a course, and lead on", async (t) => {
+test("a link and a file with a space have their place in a course, and lead on", async () => {
   const link = netsplit("link", "ping/crossing").trim();
   files.set("week 1/run.toml", 'title = "Own run"\nprotocol = "ping"');
   files.set("links.toml", `title = "Links"\n[[section]]\ntitle = "A"\nitems = ["#${link}", "file/week 1/run.toml", "lesson/gossip"]`);
-  const { page } = await visit(t, "#file/links.toml");
+  const { page } = await visit("#file/links.toml");
   await page.locator(".course").getByRole("button", { name: "Start the course" }).click();
   for (const [place, toEnd] of [[1, "answer"], [2, "to-end"]]) {
     await becomes(() => page.locator("[data-action=gallery]").innerText(), new RegExp(`${place} of 3`));
@@ -261,10 +277,10 @@ test("a link and a file with a space have their place in a course, and lead on",
   await becomes(() => page.locator(".course").innerText(), /2 of 3 done/);
 });
 
-test("a file of notes keeps its place in a course, also after a reload", async (t) => {
+test("a file of notes keeps its place in a course, also after a reload", async () => {
   files.set("notes.toml", 'scenario = "raft/calm"\nquestion = "Who wins?"\n[[note]]\nwhen = "any server.role == leader"\ntext = "It leads."');
   files.set("told.toml", 'title = "Told"\n[[section]]\ntitle = "A"\nitems = ["notes.toml", "lesson/gossip"]');
-  const { page } = await visit(t, "#file/told.toml");
+  const { page } = await visit("#file/told.toml");
   await page.locator(".course").getByRole("link", { name: "Who wins?" }).click();
   for (const isReloaded of [false, true]) {
     if (isReloaded) await page.reload();
@@ -276,7 +292,7 @@ test("a file of notes keeps its place in a course, also after a reload", async (
 });
 
 test("a slow file replaces nothing that was asked for later, and a file of a later release asks for a reload", async (t) => {
-  const { page } = await visit(t, "#raft/calm");
+  const { page } = await visitHost(t, "#raft/calm");
   let slow;
   await page.route("**/week%201/lesson.toml", (asked) => (slow = asked), { times: 1 });
   await page.evaluate(() => (location.hash = "file/course.toml"));
@@ -292,7 +308,7 @@ test("a slow file replaces nothing that was asked for later, and a file of a lat
 
 test("passed levels stay through a change of texts, and become those of an earlier version with the exam", async (t) => {
   t.after(() => files.set("week 1/hello.toml", EXERCISE));
-  const { page } = await visit(t, "#raft/calm", { reducedMotion: "reduce" });
+  const { page } = await visit("#raft/calm", CALM);
   const cardWith = (from, to) => {
     files.set("week 1/hello.toml", EXERCISE.replace(from, to));
     return exerciseCard(page);
@@ -309,7 +325,7 @@ test("passed levels stay through a change of texts, and become those of an earli
 });
 
 test("an address cannot make the page ask outside its folder", async (t) => {
-  const { page, requests } = await visit(t, "#raft/calm");
+  const { page, requests } = await visitHost(t, "#raft/calm", CALM);
   const other = elsewhere.url.replace("http:", "");
   const ways = ["../a.toml", "%2e%2e/a.toml", "%252e%252e/a.toml", "a%2f..%2f..%2fa.toml", "..%5ca.toml", `${other}a.toml`, `http:${other}a.toml`];
   const answers = [["moved.toml", /redirect/], ["fallback.toml", /no such file/], ...ways.map((way) => [way, /no path of a file/])];
