@@ -53,9 +53,12 @@ for (const mutant of sample(MUTANTS, FORGETS_VOTE, "two-phase-commit, on vote", 
   test(`the story of a mutant keeps the rules: ${mutant.split("\t")[0]}`, () => assert.deepEqual(brokenRules(failureOf(mutant)), []));
 }
 
-test("the story of a lab's wrong solution keeps the rules, unless it quotes a call of show", () => {
+test("the story of a lab's wrong solution keeps the rules, unless it quotes a call of show", (t) => {
   const solution = solutionIn("election", "wrong-votes-twice.txt");
   const [{ link }] = check("election", [solution]);
+  // The rules replay the shrunk run many times. The interpreter need not compile QuickJS for each.
+  process.env.NETSPLIT_ENGINE = "wasmi";
+  t.after(() => delete process.env.NETSPLIT_ENGINE);
   assert.deepEqual(brokenRules(link), []);
   const lines = text(solution.path).split("\n").map((line, nth) => ({ number: nth + 1, text: line.trim() }));
   refuses(link, /rule 5: .* no effect/, (steps) => (steps[0].line = lines.find((line) => line.text === "showState();")));
