@@ -12,11 +12,20 @@ mod walk;
 
 use walk::{run, walk};
 
+fn walk_in_four_protocols(steps: u32) {
+    for (nth, protocol) in ["raft", "gossip", "two-phase-commit", "quorum-kv"].into_iter().enumerate() {
+        walk(protocol, nth as u64, steps);
+    }
+}
+
 #[test]
 fn whatever_is_done_in_whatever_order_each_place_is_that_of_a_fresh_run() {
-    for (nth, protocol) in ["raft", "gossip", "two-phase-commit", "quorum-kv"].into_iter().enumerate() {
-        walk(protocol, nth as u64, 800);
-    }
+    walk_in_four_protocols(300);
+}
+
+#[test]
+fn each_place_of_a_longer_walk_is_that_of_a_fresh_run() {
+    walk_in_four_protocols(800);
 }
 
 #[test]

@@ -32,6 +32,7 @@ fn read(text: &str, lexicon: &Lexicon, session: &dyn Session) -> Query {
 /// Conditions on a run, each of another kind.
 fn conditions(lexicon: &Lexicon, session: &dyn Session) -> Vec<String> {
     let mut all = lexicon.examples(session);
+    assert!(all.len() >= 4, "{}: {all:?}", session.about().name);
     let names = lexicon.names(session);
     let node = &names.nodes[0];
     all.extend(names.messages.iter().take(2).map(|name| format!("event send {name:?}")));
@@ -45,16 +46,6 @@ fn conditions(lexicon: &Lexicon, session: &dyn Session) -> Vec<String> {
     all.push(format!("event after #5 at {node} and any node.figure > 1"));
     all.push(format!("event concurrent #{} or events == 30", names.events / 2));
     all
-}
-
-#[test]
-fn examples_are_understood_everywhere() {
-    for session in runs(300) {
-        let lexicon = Lexicon::of(&*session);
-        let examples = lexicon.examples(&*session);
-        assert!(examples.len() >= 4, "{}: {examples:?}", session.about().name);
-        examples.iter().for_each(|example| drop(read(example, &lexicon, &*session)));
-    }
 }
 
 /// Servers show their `epoch` as their figure; the client only keeps one.
@@ -112,8 +103,12 @@ fn pursuits_find_what_is_next_and_what_was_before() {
 fn a_run_is_played_until_a_condition_comes_true() {
     for session in runs(300) {
         let lexicon = Lexicon::of(&*session);
-        for text in conditions(&lexicon, &*session).iter().filter(|text| !text.contains('#')) {
-            let query = read(text, &lexicon, &*session);
+        for text in conditions(&lexicon, &*session) {
+            let query = read(&text, &lexicon, &*session);
+            // A fresh run does not have the event yet that such a condition names.
+            if text.contains('#') {
+                continue;
+            }
             let mut fresh = open(session.scenario().clone()).expect("it has been played");
             let found = pursue(&query, Way::Forward(session.recorded_until()), &mut *fresh);
             // The other run was stopped in the middle of an instant.

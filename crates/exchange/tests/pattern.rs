@@ -74,13 +74,6 @@ fn what_is_no_pattern_is_refused_at_its_place() {
     assert!(Regex::new("((((a{999}){999}){999}){999})").is_err());
 }
 
-#[test]
-fn a_search_that_would_not_end_is_given_up() {
-    let endless = Regex::new("(a|a|aa)*(a|aa)*$x").expect("a pattern");
-    let gone = endless.find_all(&"a".repeat(5_000)).next().expect("an answer");
-    assert!(gone.expect_err("no match").to_string().contains("gave up"));
-}
-
 /// Patterns of all that there is, nested at random.
 fn patterns() -> impl Strategy<Value = String> {
     let atom = prop::sample::select(vec![

@@ -12,6 +12,9 @@ const PLENTY: Budget = Budget { steps: 100_000_000, bytes: 1 << 30 };
 /// A search gives up at once with this, so a verdict comes from a decider.
 const NO_SEARCH: Budget = Budget { steps: 0, bytes: 0 };
 const LINEARIZABLE: Standard = Standard::Consistency(Level::Linearizable);
+/// The numbers of histories that are compared in a usual run of the tests, and with `--long`.
+const FEW_SEEDS: usize = 4_000;
+const MANY_SEEDS: usize = 20_000;
 
 /// Seeded numbers below a bound.
 struct Dice(u64);
@@ -93,9 +96,10 @@ fn compare<M: Model>(
     meaning: fn(&[Call]) -> History<M>,
     functions: &'static [&'static str],
     budget: Budget,
+    seeds: usize,
 ) {
     let (mut held, mut failed, mut too_hard) = (0, 0, 0);
-    for seed in 0..20_000 {
+    for seed in 0..seeds {
         let (clients, operations, lost) = (1 + seed % 5, 3 + seed % 11, [4, 12, 1_000][seed % 3]);
         let calls = draw(Plan { functions, clients, operations, lost, wrong: 4 }, seed as u64);
         let history = meaning(&calls).expect("its operations");
@@ -111,25 +115,40 @@ fn compare<M: Model>(
             both => panic!("seed {seed}: {both:?} for {calls:#?}"),
         }
     }
-    assert!(held > 2_000 && failed > 2_000 && too_hard < 100, "{held} hold, {failed} fail, {too_hard} too hard");
+    let is_varied = held > seeds / 10 && failed > seeds / 10 && too_hard < seeds / 200;
+    assert!(is_varied, "{held} hold, {failed} fail, {too_hard} too hard");
 }
 
 #[test]
 fn queues_are_decided_as_the_search_decides_them() {
-    compare(Object::Queue, Queue, formats::queues, &["enqueue", "dequeue"], NO_SEARCH);
-    compare(Object::Queue, Queue, formats::queues, &["enqueue", "enqueue", "dequeue"], NO_SEARCH);
+    compare(Object::Queue, Queue, formats::queues, &["enqueue", "dequeue"], NO_SEARCH, MANY_SEEDS);
+    compare(Object::Queue, Queue, formats::queues, &["enqueue", "enqueue", "dequeue"], NO_SEARCH, MANY_SEEDS);
+}
+
+fn compare_growing_sets(seeds: usize) {
+    compare(Object::Set, Set, formats::sets, &["add", "add", "read", "contains"], NO_SEARCH, seeds);
+    compare(Object::Set, Set, formats::sets, &["add", "contains"], NO_SEARCH, seeds);
+}
+
+fn compare_sets_with_removals(seeds: usize) {
+    compare(Object::Set, Set, formats::sets, &["add", "remove", "read", "contains"], PLENTY, seeds);
+    compare(Object::Set, Set, formats::sets, &["add", "remove", "contains"], PLENTY, seeds);
 }
 
 #[test]
 fn growing_sets_are_decided_as_the_search_decides_them() {
-    compare(Object::Set, Set, formats::sets, &["add", "add", "read", "contains"], NO_SEARCH);
-    compare(Object::Set, Set, formats::sets, &["add", "contains"], NO_SEARCH);
+    compare_growing_sets(FEW_SEEDS);
 }
 
 #[test]
 fn sets_with_removals_are_judged_as_the_plain_model_is() {
-    compare(Object::Set, Set, formats::sets, &["add", "remove", "read", "contains"], PLENTY);
-    compare(Object::Set, Set, formats::sets, &["add", "remove", "contains"], PLENTY);
+    compare_sets_with_removals(FEW_SEEDS);
+}
+
+#[test]
+fn sets_agree_with_the_search_for_more_seeds() {
+    compare_growing_sets(MANY_SEEDS);
+    compare_sets_with_removals(MANY_SEEDS);
 }
 
 #[test]

@@ -55,9 +55,9 @@ fn is_right(key: &Key, history: &[StoreOperation], why: &Refutation) -> Result<(
 }
 
 /// Goes through drawn histories. Of those that fail, how many were refuted.
-fn refuted(key: &Key, asks: &Asks<Key>) -> (u32, u32) {
+fn refuted(key: &Key, asks: &Asks<Key>, cases: u32) -> (u32, u32) {
     let (failed, refuted) = (Cell::new(0), Cell::new(0));
-    let config = ProptestConfig { cases: 20_000, failure_persistence: None, ..ProptestConfig::default() };
+    let config = ProptestConfig { cases, failure_persistence: None, ..ProptestConfig::default() };
     let of_drawn = |drawn: Vec<Drawn>, honest| -> Result<(), TestCaseError> {
         let history = draw::history(key, asks, &drawn, honest);
         failed.set(failed.get() + u32::from(!is_sequential(key, &history)));
@@ -73,25 +73,32 @@ fn refuted(key: &Key, asks: &Asks<Key>) -> (u32, u32) {
     (refuted.get(), failed.get())
 }
 
-fn refutes_most(key: &Key, asks: &Asks<Key>) {
-    let (refuted, failed) = refuted(key, asks);
+fn refutes_most(key: &Key, asks: &Asks<Key>, cases: u32) {
+    let (refuted, failed) = refuted(key, asks, cases);
     println!("{refuted} of {failed}");
-    assert!(failed > 1_000 && refuted > failed / 2, "{refuted} of {failed}");
+    assert!(failed > cases / 20 && refuted > failed / 2, "{refuted} of {failed}");
 }
 
 #[test]
 fn only_what_fails_is_refuted_of_registers() {
-    refutes_most(&Key::default(), &draw::register());
+    refutes_most(&Key::default(), &draw::register(), 4_000);
 }
 
 #[test]
 fn only_what_fails_is_refuted_of_stores() {
-    refutes_most(&Key::default(), &draw::kv());
+    refutes_most(&Key::default(), &draw::kv(), 4_000);
 }
 
 #[test]
 fn only_what_fails_is_refuted_of_texts() {
-    refutes_most(&Key::empty(), &draw::kv());
+    refutes_most(&Key::empty(), &draw::kv(), 4_000);
+}
+
+#[test]
+fn refutations_are_right_in_more_cases() {
+    refutes_most(&Key::default(), &draw::register(), 20_000);
+    refutes_most(&Key::default(), &draw::kv(), 20_000);
+    refutes_most(&Key::empty(), &draw::kv(), 20_000);
 }
 
 /// Numbers that look drawn.

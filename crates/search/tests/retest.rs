@@ -281,6 +281,11 @@ fn adds(faults: &str) -> Scenario {
     scripted(ADDS, &format!("until = '100ms'\nnetwork.latency = '2ms'\ntolerates.faults = '{faults}'"))
 }
 
+/// The runs of a find that tolerates no faults hardly differ, so less work is enough.
+fn retested_without_faults(find: &Scenario, edit: Edit) -> Answer {
+    retested_with(&mut Retester::new(2, false), find, edit).answer
+}
+
 /// An added fault breaks the edit, before any hunt.
 fn fails_with_added_fault(find: &Scenario, edit: Edit) -> Retest {
     let result = retested(find, edit);
@@ -301,7 +306,7 @@ fn half_a_fix_gets_each_single_fault_that_is_tolerated() {
     for (edit, faults, kind) in halves {
         let run = fails_with_added_fault(&adds(faults), edit).run;
         assert_eq!(Vec::from_iter(run.timeline.iter().filter_map(|it| FaultKind::of(&it.what))), [kind]);
-        assert_eq!(retested(&adds(""), edit).answer, Answer::Gone, "{edit:?}");
+        assert_eq!(retested_without_faults(&adds(""), edit), Answer::Gone, "{edit:?}");
     }
 }
 
@@ -480,7 +485,7 @@ fn a_right_fix_may_leave_the_buggy_code_dead() {
     let forgets = ("old in 9s", "old in 10ms");
     let find = edited(&adds(""), &[REMEMBERS, FORGETS_LATER, forgets]);
     for edit in [("start timer old in 10ms", ""), ("{ seen = {} }", "{ if total < 0 { seen = {} } }")] {
-        assert_eq!(retested(&find, &[edit]).answer, Answer::Gone, "{edit:?}");
+        assert_eq!(retested_without_faults(&find, &[edit]), Answer::Gone, "{edit:?}");
     }
 }
 

@@ -59,6 +59,26 @@ fn every_bug_is_caught_by_the_invariant_it_breaks_and_its_link_opens_there() {
     }
 }
 
+/// A bug breaks what the protocol's own code relies on. That must end in a verdict, not in a panic or at a limit.
+#[test]
+fn a_generated_run_with_any_bug_comes_to_a_verdict() {
+    for about in catalogue::protocols() {
+        for bug in about.bugs {
+            let first = first_on_the_page(about.name, bug.name);
+            let base = Scenario { bugs: vec![bug.name.to_owned()], ..base(about) };
+            let Tried { session, failure } = try_seed(&base, first.unwrap_or(0), false).unwrap();
+            assert_eq!(session.limit_reached(), None, "{} {}", about.name, bug.name);
+            if first.is_some() {
+                let found = failure.map(|failure| failure.invariant);
+                assert_eq!(found, Some(bug.breaks), "{WRITES_PAGE}: {} {}", about.name, bug.name);
+            } else {
+                let has_ended = session.cursor().time == session.scenario().until;
+                assert!(has_ended || failure.is_some(), "{} {}", about.name, bug.name);
+            }
+        }
+    }
+}
+
 #[test]
 fn without_a_bug_nothing_is_found() {
     let (first, seeds) = (number("NETSPLIT_FIRST_SEED", 0), number("NETSPLIT_SEEDS", 400));

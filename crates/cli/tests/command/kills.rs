@@ -103,7 +103,7 @@ fn searches_interrupt_handlers_and_cut_the_power_only_if_the_test_does() {
         // Without requests, the test's own faults find nothing.
         let link = result(&NODE, &format!("{IDS} --rate 0 --nemesis {nemesis} -- {steps}"))["link"].take();
         let hunt = ["hunt", link.as_str().unwrap(), "--program", &NODE, "--first", "--threads", "1", limit];
-        let swept = out(&run(&["sweep", hunt[1], "--program", &NODE, "--seeds", "0..8", "--only", "crash"]));
+        let swept = out(&run(&["sweep", hunt[1], "--program", &NODE, "--seeds", "0..8", "--only", "crash", "--first"]));
         assert_eq!(swept.contains("failed 0"), !is_found, "{steps}: {swept}");
         let output = run(&hunt);
         assert_eq!(out(&output).contains("found: unique"), is_found, "{steps}: {}{}", out(&output), err(&output));

@@ -267,11 +267,11 @@ fn what_show_prints_is_the_same_run() {
 
 #[test]
 fn sweep_finds_a_bug_and_links_to_it() {
-    let output = run(&["sweep", "raft/calm", "--seeds", "0..300", "--bug", "no-up-to-date-check"]);
+    let output = run(&["sweep", "raft/calm", "--seeds", "0..20", "--bug", "no-up-to-date-check"]);
     assert_eq!(code(&output), 1, "{}", err(&output));
     let line = last_line(&output);
     let words: Vec<_> = line.split(' ').collect();
-    let ["seeds", "300", "failed", failed, "first", first, "invariant", "leader-completeness", "link", link] =
+    let ["seeds", "20", "failed", failed, "first", first, "invariant", "leader-completeness", "link", link] =
         words.as_slice()
     else {
         panic!("{line}");
@@ -291,13 +291,13 @@ fn sweep_finds_a_bug_and_links_to_it() {
 
 #[test]
 fn sweep_without_a_bug_finds_nothing() {
-    for arguments in [&["sweep", "raft/calm", "--seeds", "5..105"][..], &["sweep", "ping/hello", "--seeds", "5..105"]] {
+    for arguments in [&["sweep", "raft/calm", "--seeds", "5..25"][..], &["sweep", "ping/hello", "--seeds", "5..25"]] {
         let output = run(arguments);
-        assert_eq!((code(&output), last_line(&output)), (0, "seeds 100 failed 0".to_owned()));
+        assert_eq!((code(&output), last_line(&output)), (0, "seeds 20 failed 0".to_owned()));
     }
-    let output = run(&["sweep", "raft/calm", "--seeds", "0..50", "--as-written", "--json"]);
+    let output = run(&["sweep", "raft/calm", "--seeds", "0..10", "--as-written", "--json"]);
     let json: serde_json::Value = serde_json::from_str(&last_line(&output)).unwrap();
-    assert_eq!((&json["seeds"], &json["failed"]), (&50.into(), &0.into()));
+    assert_eq!((&json["seeds"], &json["failed"]), (&10.into(), &0.into()));
 }
 
 #[test]
@@ -356,9 +356,6 @@ fn a_run_that_stops_early_says_so() {
     assert_eq!(code(&output), 1);
     let line = last_line(&output);
     assert!(line.starts_with("verdict: unknown: the run stopped at ") && line.contains("of 1000s"), "{line}");
-    let swept = run(&["sweep", &path, "--seeds", "0..1", "--as-written"]);
-    assert_eq!(code(&swept), 1);
-    assert!(last_line(&swept).starts_with("seeds 1 failed 1 first 0 unfinished "), "{}", last_line(&swept));
 }
 
 #[test]

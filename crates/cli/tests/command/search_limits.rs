@@ -207,7 +207,9 @@ fn a_find_that_reorders_fifo_links_names_the_key_that_forbids_it() {
 
 #[test]
 fn a_limit_of_steps_names_what_took_them() {
-    let work = "for i in 0..200000 { }";
+    // A comparison is charged for the whole list, but ends at the first item. So the limit comes in little time.
+    let work = "let big = [0] for i in 0..12 { big += big } let other = [1] + big \
+                for i in 0..200 { let same = big == other }";
     let ticks = "memory ticks = 0\non start { start timer tick in 1ms }";
     let in_handler = format!("{ticks}\non timer tick {{ {work} start timer tick in 1ms }}");
     let in_invariant = format!(
@@ -216,7 +218,9 @@ fn a_limit_of_steps_names_what_took_them() {
     for (script, named) in [(in_handler, "`on timer tick` took 99 %"), (in_invariant, "the invariant `slow` took 99 %")]
     {
         let swept = run(&["sweep", &scripted("steps.toml", &script, ""), "--seeds", "0..1", "--as-written"]);
+        assert_eq!(code(&swept), 1);
         assert!(out(&swept).contains(named), "{}", out(&swept));
+        assert!(last_line(&swept).starts_with("seeds 1 failed 1 first 0 unfinished "), "{}", last_line(&swept));
     }
 }
 

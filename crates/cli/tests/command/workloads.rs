@@ -106,14 +106,23 @@ fn nodes_that_share_nothing_fail() {
     workloads().skip(2).for_each(|workload| is_caught(&format!("{workload} alone"), ""));
 }
 
-#[test]
-fn a_node_that_forgets_all_or_the_latest_at_a_kill_fails_and_one_with_a_file_passes() {
-    for (workload, seed) in workloads().skip(1).flat_map(|workload| [1, 2, 3].map(|seed| (workload, seed))) {
-        let flags = format!("{KILL} --seed {seed}");
+fn only_a_node_with_a_whole_file_survives_kills(seed: u64) {
+    let flags = format!("{KILL} --seed {seed}");
+    for workload in workloads().skip(1) {
         passes(&format!("{workload} file"), &flags);
         is_caught(&format!("{workload} alone"), &flags);
         is_caught(&format!("{workload} rollback"), &flags);
     }
+}
+
+#[test]
+fn a_node_that_forgets_all_or_the_latest_at_a_kill_fails_and_one_with_a_file_passes() {
+    only_a_node_with_a_whole_file_survives_kills(1);
+}
+
+#[test]
+fn kills_show_what_a_node_forgets_with_more_seeds() {
+    (2..=3).for_each(only_a_node_with_a_whole_file_survives_kills);
 }
 
 #[test]

@@ -22,7 +22,6 @@ pub const SLOW: &[&str] = &[
     "explanations::a_token_is_not_followed",
     "files::a_long_timeline_is_read",
     "find::a_run_is_played_until",
-    "find::examples_are_understood",
     "gradebooks::points_are_scaled",
     "hunt::a_catch_is_a_link",
     "hunt::a_find_among_branches_is",
@@ -33,7 +32,6 @@ pub const SLOW: &[&str] = &[
     "lessons::after_a_wrong_action",
     "levels::one_home_keeps",
     "liars::a_run_with_liars_is_the_same",
-    "pattern::a_search_that_would_not_end",
     "pattern::the_least_number",
     "pbft::tests::whoever_forgets",
     "program_history::an_exported_history_gets",
@@ -53,7 +51,6 @@ pub const SLOW: &[&str] = &[
     "runs::a_shiviz_log_imports",
     "runs::an_informal_trace",
     "script::a_run_at_a_limit",
-    "search_limits::a_limit_of_steps_names",
     "searches::no_search_sends",
     "sequential::only_what_fails",
     "space::one_state_can_have_more",
@@ -80,9 +77,11 @@ pub const SLOW: &[&str] = &[
 /// Only `--long` runs them, in the step `native-long`. Most try thousands of runs, or play the whole gallery once more.
 pub const LONG: &[&str] = &[
     "bodies::all_messages_of_a_stretch",
+    "branches::each_place_of_a_longer_walk",
     "building::a_node_on_the_real_tokio",
     "change::a_run_that_is_only_slow",
     "collections::queues_are_decided",
+    "collections::sets_agree_with_the_search",
     "every_failure_of_the_gallery_has_its_faults_in_view",
     "exercises::every_first_version_fails",
     "exercises::right_solutions",
@@ -104,6 +103,7 @@ pub const LONG: &[&str] = &[
     "membership::tests::the_first_to_notice",
     "performance::every_run_of_the_gallery",
     "questions::a_whole_round",
+    "sequential::refutations_are_right_in_more",
     "sharded_kv::tests::a_crash_at_any_event",
     "sweep::a_seed_stands_for_one_run",
     "sweep::every_bug_is_caught",
@@ -115,6 +115,7 @@ pub const LONG: &[&str] = &[
     "verdicts::a_primary_copy",
     "why::a_violation_needed_little",
     "why::what_a_write_needed",
+    "workloads::kills_show_what_a_node_forgets",
     "workloads::the_figures_of_a_broadcast",
 ];
 
