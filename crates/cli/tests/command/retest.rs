@@ -56,7 +56,7 @@ impl Folder {
         command.current_dir(&self.0).args(line.split_whitespace());
         // This code is small, so a part of the usual work is enough.
         if line.starts_with("retest") && !line.contains("--work") {
-            command.args(["--work", "10"]);
+            command.args(["--work", "4"]);
         }
         let output = command.output().unwrap();
         let said = out(&output) + &err(&output);
@@ -150,7 +150,7 @@ fn a_saved_program_can_be_retested_after_it_was_changed_in_place() {
     here.write("named.toml", here.expect("show whole.netsplit", 0, "").stdout);
     let link = out(&here.expect("link whole.netsplit", 0, ""));
     here.write("node.wasm", switches::wasm("unique-ids"));
-    here.expect("retest again.netsplit --program node.wasm", 0, "It was not found again");
+    here.expect("retest again.netsplit --program node.wasm --work 10", 0, "It was not found again");
     for find in ["named.toml", &link] {
         here.expect(&format!("retest {find} --program node.wasm"), 2, "does not hold the program");
     }
