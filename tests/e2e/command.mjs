@@ -21,6 +21,16 @@ export function redirectTemporary(prefix) {
   return folder;
 }
 
+/**
+ * Makes the command run programs in an engine until the test `t` ends. "wasmtime" first compiles QuickJS for seconds, so "wasmi"
+ * is faster for short runs.
+ */
+export function useEngine(t, engine) {
+  const before = process.env.NETSPLIT_ENGINE;
+  process.env.NETSPLIT_ENGINE = engine;
+  t.after(() => (before ? (process.env.NETSPLIT_ENGINE = before) : delete process.env.NETSPLIT_ENGINE));
+}
+
 /** What the command prints. A run that fails is an answer, too; any other exit code is an error. */
 export function netsplit(...args) {
   const { status, stdout, stderr, error } = spawnSync(COMMAND, args, { encoding: "utf8", maxBuffer: Infinity });

@@ -5,18 +5,12 @@ import { readdirSync } from "node:fs";
 import { basename, join } from "node:path";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
-import { netsplit } from "./command.mjs";
+import { netsplit, useEngine } from "./command.mjs";
 import { codeOf, setCode, showShorter } from "./editor.mjs";
 import { LONG, RELEASE, ROOT, becomes, lab, run, sample, stands } from "./lab.mjs";
 import { NAMES, SOLUTIONS, fileOf, graded, solutionIn, temporary, text, written } from "./solutions.mjs";
 
 const { open } = lab();
-
-/** Interprets JavaScript during one test. For short runs, that is faster than compiling QuickJS at each call of the command. */
-function interpret(t) {
-  process.env.NETSPLIT_ENGINE = "wasmi";
-  t.after(() => delete process.env.NETSPLIT_ENGINE);
-}
 
 test("the site lists every lab, in both languages and without its solutions", () => {
   assert.deepEqual([...fileOf("course").matchAll(/"lab\/(.*?)"/g)].map(([, name]) => name).sort(), NAMES.toSorted());
@@ -35,7 +29,7 @@ test("a task that says that files survive shows how to write one", () => {
 });
 
 test("a test has options for elections, Raft's rules and a majority's service, and a fault can name the leader", (t) => {
-  interpret(t);
+  useEngine(t, "wasmi");
   const tested = (path, flags) => JSON.parse(netsplit("test", "--json", "--simulate", "--bin", path, "--recovery", "1", "--latency", "20", ...flags.split(" ")));
   const shows = (state) => written("node.mjs", `import { node, on, reply, show } from "./maelstrom.mjs";
     on("init", () => show(${state}));
@@ -56,7 +50,7 @@ test("a test has options for elections, Raft's rules and a majority's service, a
 });
 
 test("a teacher's lab has invariants and requests of its own, and a story names the handler of such a request", (t) => {
-  interpret(t);
+  useEngine(t, "wasmi");
   const bank = text(ROOT, "docs/invariants.md").match(/```js\n([^]*?)```/)[1];
   const fixed = bank.replace("balance -= amount;", "").replace(/send\(to.*/, "{ balance -= amount; $& }");
   const mine = written("bank.toml", `title = "Bank"
@@ -73,7 +67,7 @@ test("a teacher's lab has invariants and requests of its own, and a story names 
 });
 
 test("a teacher's lab grades programs, saved runs and links, and says what is none", (t) => {
-  interpret(t);
+  useEngine(t, "wasmi");
   const documented = text(ROOT, "docs/labs.md").match(/```toml\n([^]*?)```/)[1];
   const withFewRuns = documented.replace("runs = 5", "runs = 3").replace("[[level]]", "$&\nruns = 1");
   const mine = written("mine.toml", withFewRuns.replace("g-set", "broadcast"));

@@ -7,7 +7,7 @@ import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { runInNewContext } from "node:vm";
 import { IS_WINDOWS } from "./browser.mjs";
-import { netsplit, redirectTemporary } from "./command.mjs";
+import { netsplit, redirectTemporary, useEngine } from "./command.mjs";
 import { DIST, LONG, ROOT, sample } from "./lab.mjs";
 
 const temporary = redirectTemporary("netsplit-node-");
@@ -41,9 +41,7 @@ function real(bin) {
 const probing = (probes) => written({ "probe.cjs": text("probe.cjs"), "probes.json": JSON.stringify(probes) });
 
 test("each probe has the outcome that it has under Node.js", POSIX, (t) => {
-  // This run is long enough to repay compiling QuickJS.
-  process.env.NETSPLIT_ENGINE = "wasmtime";
-  t.after(() => (process.env.NETSPLIT_ENGINE = "wasmi"));
+  useEngine(t, "wasmtime");
   const bin = probing(text("probes.txt").match(/^[^#\n].*/gm).map((line) => line.split(/ ?;; /)));
   const [ours, theirs] = [simulated(bin), real(bin)];
   assert.equal(theirs.at(-1), "done", theirs.slice(-20).join("\n"));

@@ -6,7 +6,7 @@ import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { COMMAND, netsplit } from "./command.mjs";
+import { COMMAND, netsplit, useEngine } from "./command.mjs";
 import { codeOf, setCode } from "./editor.mjs";
 import { DIST, ROOT, becomes, lab, openLabs, sample, stands } from "./lab.mjs";
 
@@ -35,14 +35,15 @@ test("a run of JavaScript keeps its hash as a saved run, a scenario file and a l
 const WITH_LABS = ["a5d4e88", "d882ccc5", "cc23103b", "04eb2862", "f0f58da2", "620726b2", "6d28bc5a", "0e7db48c"];
 const labRows = (release) => text("labs.tsv", release).split("\n");
 
-test("the links of the site's labs keep their hashes and verdicts", (t) => {
-  t.after(() => (process.env.NETSPLIT_ENGINE = "wasmi"));
+test("the links of the site's labs keep their hashes and verdicts", async (t) => {
   for (const row of new Set(sample(WITH_LABS).flatMap(labRows))) {
     const [name, hash, status, link] = row.split("\t");
     const verdict = status === "0" ? "all holds" : "fails";
-    // A run that holds is not shrunk. With 13,000 events, it is worth compiling QuickJS.
-    process.env.NETSPLIT_ENGINE = status === "0" ? "wasmtime" : "wasmi";
-    assert.match(netsplit("run", link, "--quiet"), new RegExp(`^hash ${hash} [^]*verdict: ${verdict}`), `${name} ${hash}`);
+    await t.test(`${name} ${hash}`, (ofLink) => {
+      // A run that holds is not shrunk, so it is long.
+      if (status === "0") useEngine(ofLink, "wasmtime");
+      assert.match(netsplit("run", link, "--quiet"), new RegExp(`^hash ${hash} [^]*verdict: ${verdict}`));
+    });
   }
 });
 

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { netsplit } from "./command.mjs";
+import { netsplit, useEngine } from "./command.mjs";
 import { ROOT, sample } from "./lab.mjs";
 import { check, solutionIn, text, written } from "./solutions.mjs";
 import { brokenRules, storyOf } from "./stories/rules.mjs";
@@ -56,9 +56,8 @@ for (const mutant of sample(MUTANTS, FORGETS_VOTE, "two-phase-commit, on vote", 
 test("the story of a lab's wrong solution keeps the rules, unless it quotes a call of show", (t) => {
   const solution = solutionIn("election", "wrong-votes-twice.txt");
   const [{ link }] = check("election", [solution]);
-  // The rules replay the shrunk run many times. The interpreter need not compile QuickJS for each.
-  process.env.NETSPLIT_ENGINE = "wasmi";
-  t.after(() => delete process.env.NETSPLIT_ENGINE);
+  // The rules replay the shrunk run many times.
+  useEngine(t, "wasmi");
   assert.deepEqual(brokenRules(link), []);
   const lines = text(solution.path).split("\n").map((line, nth) => ({ number: nth + 1, text: line.trim() }));
   refuses(link, /rule 5: .* no effect/, (steps) => (steps[0].line = lines.find((line) => line.text === "showState();")));

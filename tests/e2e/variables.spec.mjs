@@ -5,7 +5,7 @@ import { copyFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
-import { netsplit } from "./command.mjs";
+import { netsplit, useEngine } from "./command.mjs";
 import { setCode } from "./editor.mjs";
 import { ROOT, becomes, lab, stands } from "./lab.mjs";
 import { graded, written } from "./solutions.mjs";
@@ -54,15 +54,14 @@ on("echo", (_, request) => {
   assert.match(netsplit("why", link), /line 5: mine.down = 7;/);
 });
 
-test("a file of 30,000 characters has its variables", () => {
+test("a file of 30,000 characters has its variables", (t) => {
   const padding = Array.from({ length: 600 }, (_, nth) => `function f${nth}(a, b) { if (a) return [a.b + b, 1]; }`).join("\n");
-  process.env.NETSPLIT_ENGINE = "wasmtime";
+  useEngine(t, "wasmtime");
   const { link } = tested(`import { on, reply } from "./maelstrom.mjs";
 let count = 0;
 on("echo", (_, request) => reply(request, { echo: ++count }));
 ${padding}`, "-w echo --node-count 1 --time-limit 1");
   assert.match(netsplit("why", link), /count 0 → 1/);
-  process.env.NETSPLIT_ENGINE = "wasmi";
 });
 
 test("a request that hangs has the condition under which its handler returns", () => {
