@@ -195,6 +195,20 @@ fn runs(file: &Notes) -> impl Iterator<Item = (&Scenario, &[Note])> {
     [(&file.scenario, &file.notes[..])].into_iter().chain(with_rule)
 }
 
+/// A file of notes, read once for all its figures: checking its conditions plays the protocol's scenarios.
+#[wasm_bindgen]
+pub struct NotesFile(Notes);
+
+#[wasm_bindgen]
+impl NotesFile {
+    /// # Errors
+    /// The file has a mistake.
+    #[wasm_bindgen(constructor)]
+    pub fn new(text: &str) -> Result<NotesFile, JsError> {
+        export!(|text: &str| -> Result<NotesFile, JsError> { Ok(NotesFile(notes::read(text, None)?)) })
+    }
+}
+
 /// Draws figures in one language. `sizes` are widths and heights in turn, in CSS pixels. Each answer is JSON: what is said of
 /// the figure, as `text` with its markup and as `sentence` without, and in `figures` an SVG element for each size.
 #[wasm_bindgen]
@@ -224,28 +238,39 @@ impl Painter {
     /// The figure of the note at a place, from 0.
     ///
     /// # Errors
-    /// The file has a mistake, or its run does not show a note.
-    pub fn nth_note(&self, file: &str, place: usize, sizes: &[f64]) -> Result<String, JsError> {
-        self.note(file, sizes, &|_| place)
+    /// The run does not show a note.
+    pub fn nth_note(&self, file: &NotesFile, place: usize, sizes: &[f64]) -> Result<String, JsError> {
+        let (painter, file) = (self, &file.0);
+        export!(|painter: &Painter, file: &Notes, place: usize, sizes: &[f64]| -> Result<String, JsError> {
+            let mut drawn = Value::Null;
+            let mut see = |figure: Figure| {
+                if figure.place == place {
+                    drawn = painter.draw(figure);
+                }
+            };
+            let until_then = file.notes.get(..=place).unwrap_or_default();
+            figures::of_notes(&file.scenario, until_then, &painter.formats(sizes), &mut see).map_err(for_js)?;
+            Ok(drawn.to_string())
+        })
     }
 
     /// That of its middle note: the run's subject is there by then.
     ///
     /// # Errors
     /// The same.
-    pub fn middle_note(&self, file: &str, sizes: &[f64]) -> Result<String, JsError> {
-        self.note(file, sizes, &|count| count / 2)
+    pub fn middle_note(&self, file: &NotesFile, sizes: &[f64]) -> Result<String, JsError> {
+        self.nth_note(file, file.0.notes.len() / 2, sizes)
     }
 
     /// A list with the figure of each note, and then that of the run with the rule on, which `hasRuleOn`.
     ///
     /// # Errors
     /// The same.
-    pub fn all_notes(&self, file: &str, sizes: &[f64]) -> Result<String, JsError> {
-        let painter = self;
-        export!(|painter: &Painter, file: &str, sizes: &[f64]| -> Result<String, JsError> {
-            let (file, mut drawn) = (notes::read(file, None)?, Vec::new());
-            for (nth, (scenario, written)) in runs(&file).enumerate() {
+    pub fn all_notes(&self, file: &NotesFile, sizes: &[f64]) -> Result<String, JsError> {
+        let (painter, file) = (self, &file.0);
+        export!(|painter: &Painter, file: &Notes, sizes: &[f64]| -> Result<String, JsError> {
+            let mut drawn = Vec::new();
+            for (nth, (scenario, written)) in runs(file).enumerate() {
                 let mut see = |figure: Figure| {
                     let mut one = painter.draw(figure);
                     one["hasRuleOn"] = (nth > 0).into();
@@ -280,27 +305,6 @@ impl Painter {
     fn draw(&self, mut figure: Figure) -> Value {
         let text = self.lang.either(figure.text);
         json!({ "text": text, "sentence": lesson::plain(text).replace('`', ""), "figures": figure.svg(&self.themes) })
-    }
-
-    /// `place` chooses the note, from their number.
-    fn note(&self, file: &str, sizes: &[f64], place: &dyn Fn(usize) -> usize) -> Result<String, JsError> {
-        let painter = self;
-        export!(|painter: &Painter,
-                 file: &str,
-                 sizes: &[f64],
-                 place: &dyn Fn(usize) -> usize|
-         -> Result<String, JsError> {
-            let file = notes::read(file, None)?;
-            let (wanted, mut drawn) = (place(file.notes.len()), Value::Null);
-            let mut see = |figure: Figure| {
-                if figure.place == wanted {
-                    drawn = painter.draw(figure);
-                }
-            };
-            let until_then = file.notes.get(..=wanted).unwrap_or_default();
-            figures::of_notes(&file.scenario, until_then, &painter.formats(sizes), &mut see).map_err(for_js)?;
-            Ok(drawn.to_string())
-        })
     }
 }
 

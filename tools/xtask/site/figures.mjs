@@ -77,30 +77,30 @@ const { subjects, lessons, course } = JSON.parse(program.outline());
 const runs = readdirSync(join(release, "notes")).flatMap((protocol) =>
   readdirSync(join(release, "notes", protocol)).filter((file) => file.endsWith(".toml")).map((file) => `${protocol}/${file.replace(".toml", "")}`),
 );
-const notesOf = (run) => read(release, "notes", `${run}.toml`);
+const notesOf = new Map(runs.map((run) => [run, new program.NotesFile(read(release, "notes", `${run}.toml`))]));
 
 for (const language of LANGUAGES) {
   const painter = new program.Painter(read(ROOT, "www/styles/tokens.css"), language.side === 1);
   writeStills("front", language, painter.front_page(STILLS.flat()));
-  for (const run of runs) writeStills(run, language, painter.nth_note(notesOf(run), 0, STILLS.flat()));
+  for (const run of runs) writeStills(run, language, painter.nth_note(notesOf.get(run), 0, STILLS.flat()));
 
   for (const { name, scenarios: [first] } of subjects.flatMap((subject) => subject.protocols)) {
     if (!runs.includes(first?.name)) continue;
     const page = new Page(`protocols/${name}.html`, language);
-    fill(page, [captioned(page, first.name, JSON.parse(painter.middle_note(notesOf(first.name), [LAPTOP, PHONE].flat())))]);
+    fill(page, [captioned(page, first.name, JSON.parse(painter.middle_note(notesOf.get(first.name), [LAPTOP, PHONE].flat())))]);
   }
   for (const run of runs) {
     const page = new Page(questionPath(run), language);
     // Only the runs that `best_scenarios::with_first` lists have a question.
     if (!existsSync(join(site, "read", page.path))) continue;
-    const notes = JSON.parse(painter.all_notes(notesOf(run), [LAPTOP, PHONE].flat()));
+    const notes = JSON.parse(painter.all_notes(notesOf.get(run), [LAPTOP, PHONE].flat()));
     fill(page, notes.map((note, at) => noteFigure(page, note, at)));
     if (SITE_URL && page.isEnglish) await writePreview(run, notes.findLast((note) => !note.hasRuleOn).figures[0]);
   }
   for (const { name, reading } of course.chapters) {
     const page = new Page(chapterPath(name), language);
     const { parts } = JSON.parse(program.reading_outline(read(release, reading.file)));
-    const draw = ({ file, note }) => JSON.parse(painter.nth_note(read(release, file), note, [LAPTOP, PHONE].flat()));
+    const draw = ({ file, note }) => JSON.parse(painter.nth_note(new program.NotesFile(read(release, file)), note, [LAPTOP, PHONE].flat()));
     fill(page, parts.map((part) => captioned(page, `${part.run}/${part.note + 1}`, draw(part))));
   }
   for (const name of lessons) {
