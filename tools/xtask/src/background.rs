@@ -5,7 +5,7 @@
 //! served site, and marks it as ready or failed. The page reads the marks (www/background.js).
 //!
 //! A part has a lock, so the process of a later build waits for running work, and then finds little to do. A process writes
-//! only into the site of its own build. It stays in Trunk's process group, so Ctrl-C ends it.
+//! marks only into the site of its own build. It stays in Trunk's process group, so Ctrl-C ends it.
 
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
@@ -48,7 +48,7 @@ impl Part {
         match self {
             Part::Manual => "the manual",
             Part::Example => "the Rust example",
-            Part::Interpreter => "the interpreter",
+            Part::Interpreter => "the interpreter for older browsers",
         }
     }
 
@@ -149,8 +149,17 @@ impl Build<'_> {
         lock::acquire(&self.folder().join(format!("{name}.lock")))
     }
 
-    /// Calls `act` with the served site, while Trunk cannot replace it. Returns nothing if that is the site of another build.
+    /// Calls `act` with the site of this build. Returns nothing if another one is served by now.
     fn in_site<T>(&self, act: impl FnOnce(&Path) -> Result<T, Failure>) -> Result<Option<T>, Failure> {
+        self.in_site_of(|build| build == self.name, act)
+    }
+
+    /// Calls `act` with the served site, while Trunk cannot replace it. Returns nothing unless its build's name `is_wanted`.
+    fn in_site_of<T>(
+        &self,
+        is_wanted: impl FnOnce(&str) -> bool,
+        act: impl FnOnce(&Path) -> Result<T, Failure>,
+    ) -> Result<Option<T>, Failure> {
         // The hook needs this lock, and Trunk replaces the site only after the hook.
         let _site = self.lock("site")?;
         let start = Instant::now();
@@ -160,8 +169,8 @@ impl Build<'_> {
         // Trunk moves the few files and folders of the top level one by one.
         thread::sleep(POLL);
         let site = self.staging.parent().unwrap_or(self.staging);
-        let is_own = fs::read_to_string(site.join(BUILD_FILE)).is_ok_and(|name| name == self.name);
-        if is_own { act(site).map(Some) } else { Ok(None) }
+        let build = fs::read_to_string(site.join(BUILD_FILE));
+        if build.is_ok_and(|name| is_wanted(&name)) { act(site).map(Some) } else { Ok(None) }
     }
 
     fn update(&self, part: Part) -> Result<(), Failure> {
@@ -191,12 +200,13 @@ impl Build<'_> {
         Ok(())
     }
 
-    /// Copies the kept files of a part into the served site, and marks it as ready.
+    /// Copies the kept files of a part into the served site, and marks it as ready. A later build's site gets the files too, as
+    /// it would have from [`start`]: saving a file often starts two builds, and the second one's process waits for this one.
     fn publish(&self, part: Part) -> Result<(), Failure> {
-        self.in_site(|site| {
-            install(&self.kept(part), &part.destination(site)?, &site.join(MARKS).join("incoming"))?;
-            folders::write(&part.mark(site), "ready")
-        })?;
+        let copy =
+            |site: &Path| install(&self.kept(part), &part.destination(site)?, &site.join(MARKS).join("incoming"));
+        self.in_site_of(|_| true, copy)?;
+        self.in_site(|site| folders::write(&part.mark(site), "ready"))?;
         Ok(())
     }
 
@@ -282,15 +292,20 @@ mod tests {
     }
 
     #[test]
-    fn a_process_leaves_the_site_of_another_build_alone() {
+    fn a_part_goes_into_any_served_site_but_is_marked_only_in_that_of_its_build() {
         let scratch = tempfile::tempdir().expect("a folder");
         let project = Project { root: scratch.path().to_owned(), tools: Vec::new() };
         let staging = project.dist().join(".stage");
         let build = Build { project: &project, name: "1".to_owned(), staging: &staging, is_release: false };
-        assert_eq!(build.in_site(|_| Ok(())), Ok(None), "a site that is not served");
-        for (name, wanted) in [("1", Some(())), ("2", None)] {
-            folders::write(&project.dist().join(BUILD_FILE), name).unwrap();
-            assert_eq!(build.in_site(|_| Ok(())), Ok(wanted));
+        let site = project.dist();
+        folders::write(&build.kept(Part::Manual).join("llms.txt"), "new").unwrap();
+        for (served, has_files, has_mark) in [(None, false, false), (Some("2"), true, false), (Some("1"), true, true)] {
+            if let Some(name) = served {
+                folders::write(&site.join(BUILD_FILE), name).unwrap();
+            }
+            build.publish(Part::Manual).unwrap();
+            let found = (site.join("llms.txt").exists(), Part::Manual.mark(&site).exists());
+            assert_eq!(found, (has_files, has_mark), "{served:?}");
         }
     }
 }
