@@ -41,6 +41,7 @@ pub const WASM_BINDGEN: Tool = Tool {
         ("wasmparser", 1),
         ("wasm-encoder", 1),
         ("leb128fmt", 1),
+        ("rustc-demangle", 2),
     ],
     patience: "three minutes",
     in_conda_forge: false,
