@@ -15,7 +15,10 @@ import { writeStyles } from "./styles.mjs";
 const STATES = {
   building: {
     title: ["The manual is being built", "手册正在构建"],
-    text: ["This takes a few minutes. The page that you asked for will then appear here by itself.", "这需要几分钟。完成后，你要看的页面会自动显示在这里。"],
+    text: [
+      "This takes a few minutes. The page that you asked for will then appear here by itself. Until then, the manual's text is in the folder docs of your checkout.",
+      "这需要几分钟。完成后，你要看的页面会自动显示在这里。在此之前，可以在源码的 docs 文件夹中阅读手册的文字。",
+    ],
   },
   failed: {
     title: ["The manual could not be built", "手册未能构建"],
