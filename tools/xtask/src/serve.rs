@@ -28,7 +28,7 @@ pub fn serve(project: &Project, options: &ServeOptions) -> Result<ExitCode, Fail
         command.args(["--release", "--no-autoreload=true"]);
     }
     report::heading(&shown(&command));
-    report::note("the first build takes 5 to 20 minutes; Ctrl-C stops");
+    report::note("the first build takes about 7 minutes on two cores; Ctrl-C stops");
     report::note(&format!("then open  http://127.0.0.1:{port}/"));
     println!();
     let status = command.status().map_err(|error| format!("cannot run trunk: {error}"))?;
